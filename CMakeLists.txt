@@ -71,7 +71,7 @@ include(cmake/dependencies.cmake)
 include(cmake/shop_dependencies.cmake)
 include(cmake/raft.cmake)
 
-usher_layer(usher_base FOLDERS base LINK dep_expected dep_icu)
+usher_layer(usher_base FOLDERS base LINK dep_icu)
 usher_layer(usher_log FOLDERS base/log LINK usher_base dep_log)
 usher_layer(usher_model FOLDERS actors/runtime/model LINK usher_base)
 usher_layer(usher_domain FILES actors/market/domain/*.cpp LINK usher_model)
@@ -105,7 +105,7 @@ usher_layer(usher_mailer FOLDERS actors/market/mail/printing
 usher_layer(usher_actors FILES actors/market/*.cpp
             LINK usher_runtime usher_subscriptions dep_crypto dep_cctz dep_csv dep_curl dep_json
                  dep_icu_formats dep_oath)
-usher_layer(usher_config FOLDERS config LINK usher_base dep_expected dep_toml)
+usher_layer(usher_config FOLDERS config LINK usher_base dep_toml)
 # The web's engine: it would serve any application.
 usher_layer(usher_front FOLDERS http/front http/front/net http/front/protocol http/front/sse
             LINK usher_log dep_asio dep_crypto dep_json dep_ssl dep_prometheus)

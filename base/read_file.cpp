@@ -7,11 +7,11 @@
 
 namespace usher {
 
-tl::expected<std::string, std::error_code> read_file(const std::filesystem::path& path,
-                                                     std::size_t bytes_max) {
+std::expected<std::string, std::error_code> read_file(const std::filesystem::path& path,
+                                                      std::size_t bytes_max) {
   // Whoever opens a named pipe otherwise waits until somebody writes into it.
   const int file = ::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-  if (file < 0) return tl::unexpected(std::error_code{errno, std::generic_category()});
+  if (file < 0) return std::unexpected(std::error_code{errno, std::generic_category()});
   std::string bytes;
   std::error_code failed;
   char part[16 * 1024];
@@ -25,7 +25,7 @@ tl::expected<std::string, std::error_code> read_file(const std::filesystem::path
       failed.assign(errno, std::generic_category());
   }
   ::close(file);
-  if (failed) return tl::unexpected(failed);
+  if (failed) return std::unexpected(failed);
   return bytes;
 }
 

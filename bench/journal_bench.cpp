@@ -39,7 +39,7 @@ constexpr std::size_t by_time_bytes = 20, by_price_bytes = 28, by_buyer_bytes = 
 constexpr std::size_t name_bytes = 13;  // one letter, 96-bit id
 
 template <class T, class E>
-T or_throw(tl::expected<T, E> result, const char* what) {
+T or_throw(std::expected<T, E> result, const char* what) {
   if (!result) throw std::runtime_error(what);
   if constexpr (!std::is_void_v<T>) return std::move(*result);
 }
@@ -54,12 +54,12 @@ std::string random_bytes(bench::Random& random, std::size_t size) {
 class RecordingStore final : public Store {
  public:
   explicit RecordingStore(Store& below) : below_(below) {}
-  tl::expected<void, StorageError> write(const WriteBatch& batch) override {
+  std::expected<void, StorageError> write(const WriteBatch& batch) override {
     recorded.push_back(batch);
     return below_.write(batch);
   }
-  tl::expected<RedoNumber, StorageError> log(const std::string& record,
-                                             const std::optional<NewestRecord>& newest) override {
+  std::expected<RedoNumber, StorageError> log(const std::string& record,
+                                              const std::optional<NewestRecord>& newest) override {
     const auto entry = decode_redo(record);
     if (!entry) throw std::runtime_error("a record that can't be read");
     WriteBatch batch;
@@ -75,8 +75,8 @@ class RecordingStore final : public Store {
     below_.apply(std::move(entries), done);
   }
   std::vector<WaitingRecord> take_waiting() override { return below_.take_waiting(); }
-  tl::expected<std::optional<std::string>, StorageError> get(Family family, std::string_view key,
-                                                             Reach reach) const override {
+  std::expected<std::optional<std::string>, StorageError> get(Family family, std::string_view key,
+                                                              Reach reach) const override {
     return below_.get(family, key, reach);
   }
   std::unique_ptr<Cursor> scan(Family family, KeyRange range, Reach reach) const override {

@@ -49,7 +49,7 @@ class LocalNode {
 
  private:
   template <class T>
-  static T or_throw(tl::expected<T, std::string> opened) {
+  static T or_throw(std::expected<T, std::string> opened) {
     if (!opened) throw std::runtime_error(opened.error());
     return *std::move(opened);
   }

@@ -32,12 +32,12 @@ struct Opened {
 
 Result<Opened> open(const std::string& url) {
   const auto secrets = secrets_from_environment();
-  if (!secrets) return tl::unexpected{to_text(secrets.error())};
+  if (!secrets) return std::unexpected{to_text(secrets.error())};
   auto bucket = archive::open_bucket(bucket_options(url, *secrets));
-  if (!bucket) return tl::unexpected{url + ": " + bucket.error()};
+  if (!bucket) return std::unexpected{url + ": " + bucket.error()};
   auto opened = std::make_unique<Archive>(*std::move(bucket), secrets->data_keys);
   auto chains = opened->chains();
-  if (!chains) return tl::unexpected{chains.error()};
+  if (!chains) return std::unexpected{chains.error()};
   return Opened{std::move(opened), *std::move(chains)};
 }
 
@@ -60,10 +60,10 @@ std::string list_of(const std::vector<Chain>& chains) {
 
 Result<Chain> chosen(const std::vector<Chain>& chains, const ArchiveChoice& choice) {
   const auto at_url = [&](const std::string& why) { return choice.url + ": " + why; };
-  if (choice.chain.empty()) return archive::newest_chain(chains).map_error(at_url);
+  if (choice.chain.empty()) return archive::newest_chain(chains).transform_error(at_url);
   for (const Chain& chain : chains)
     if (chain.name.text() == choice.chain) return chain;
-  return tl::unexpected{at_url("there is no chain " + choice.chain)};
+  return std::unexpected{at_url("there is no chain " + choice.chain)};
 }
 
 std::string text_of(const ReadFault& fault) {
@@ -86,10 +86,10 @@ std::string summary_of(const Chain& chain, const Head& read) {
          ", complete until " + http::iso_time(read.complete_at);
 }
 
-tl::expected<Head, ReadFault> read_with_progress(const char* what, const Archive& archive,
-                                                 const Chain& chain, const Head& head,
-                                                 std::optional<TimeMs> until,
-                                                 const archive::TakeRecords& take) {
+std::expected<Head, ReadFault> read_with_progress(const char* what, const Archive& archive,
+                                                  const Chain& chain, const Head& head,
+                                                  std::optional<TimeMs> until,
+                                                  const archive::TakeRecords& take) {
   Progress progress{what};
   std::uint64_t done = 0;
   return archive::read_chain(archive, chain, head, until, [&](auto page) {
@@ -99,10 +99,10 @@ tl::expected<Head, ReadFault> read_with_progress(const char* what, const Archive
   });
 }
 
-tl::expected<Head, ReadFault> fill(const std::filesystem::path& folder, const Archive& archive,
-                                   const Chain& chain, const Head& head,
-                                   std::optional<TimeMs> until) {
-  const auto other = [](std::string why) { return tl::unexpected{ReadFault{std::move(why)}}; };
+std::expected<Head, ReadFault> fill(const std::filesystem::path& folder, const Archive& archive,
+                                    const Chain& chain, const Head& head,
+                                    std::optional<TimeMs> until) {
+  const auto other = [](std::string why) { return std::unexpected{ReadFault{std::move(why)}}; };
   RocksdbOptions options;
   options.syncs = false;
   const auto store = RocksdbStore::open(folder, options);
@@ -112,7 +112,7 @@ tl::expected<Head, ReadFault> fill(const std::filesystem::path& folder, const Ar
   if (!filler) return other(filler.error());
   auto read = read_with_progress("restore", archive, chain, head, until, [&](auto page) {
     if (std::string fault = fault_of_room(folder, options.write_buffers_bytes); !fault.empty())
-      return Result<void>{tl::unexpected{std::move(fault)}};
+      return Result<void>{std::unexpected{std::move(fault)}};
     return filler->add(std::move(page));
   });
   if (!read) return read;
@@ -124,10 +124,10 @@ tl::expected<Head, ReadFault> fill(const std::filesystem::path& folder, const Ar
 
 Result<void> begin_history(const std::filesystem::path& folder, bool is_cut_short) {
   const auto store = RocksdbStore::open(folder);
-  if (!store) return tl::unexpected{store.error()};
+  if (!store) return std::unexpected{store.error()};
   if (is_cut_short)
     if (const auto checked = check_point_in_time(**store); !checked)
-      return tl::unexpected{checked.error() + ". Nothing was restored"};
+      return std::unexpected{checked.error() + ". Nothing was restored"};
   return begin_restored_shop(**store);
 }
 
@@ -160,7 +160,7 @@ int restore_archive(const ArchiveChoice& choice, std::optional<TimeMs> until,
   auto chain = chosen(opened->chains, choice);
   if (chain && choice.chain.empty())
     if (const std::string doubt = doubt_about(*chain, opened->chains); !doubt.empty())
-      chain = tl::unexpected{doubt + ": choose one with --chain"};
+      chain = std::unexpected{doubt + ": choose one with --chain"};
   if (!chain) {
     std::fputs(list_of(opened->chains).c_str(), stderr);
     return fail(chain.error());

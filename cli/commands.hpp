@@ -4,10 +4,10 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <filesystem>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "config/config.hpp"
@@ -39,8 +39,8 @@ struct NodeAnswer {
   std::string body;
   std::optional<std::string> next;  // the path of the next page
 };
-tl::expected<NodeAnswer, std::string> read_from_node(const std::string& node,
-                                                     const std::string& path);
+std::expected<NodeAnswer, std::string> read_from_node(const std::string& node,
+                                                      const std::string& path);
 
 // Payments in doubt of a running node, as JSON lines: asked over HTTP with USHER_OPERATOR_TOKEN.
 int list_unsettled(const std::string& node);
@@ -48,8 +48,8 @@ int list_unsettled(const std::string& node);
 // Compares the gateway with the journal on a running node. Exits with 1 if they differ.
 int reconcile_payments(const std::string& node, bool is_original_stopped);
 // The status of the node's reconciliation, as JSON.
-tl::expected<std::string, std::string> ask_reconciliation(const std::string& node, bool start,
-                                                          bool is_original_stopped);
+std::expected<std::string, std::string> ask_reconciliation(const std::string& node, bool start,
+                                                           bool is_original_stopped);
 
 // What an operator has found out about one of them; recorded in the order's history.
 struct Settlement {

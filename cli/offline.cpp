@@ -114,23 +114,23 @@ std::uint64_t bytes_of_tables(const std::filesystem::path& data) {
 }
 
 // In an empty folder; and looks through all of it, as it is on the disk then.
-tl::expected<void, std::string> make_in_shards(const Journal& from, ShardNumber shards,
-                                               const std::filesystem::path& folder) {
+std::expected<void, std::string> make_in_shards(const Journal& from, ShardNumber shards,
+                                                const std::filesystem::path& folder) {
   Progress progress{"rebuild"};
   const auto at = [&](std::uint64_t done) { progress.at(done, 3 * from.feed_end()); };
   {
     RocksdbOptions options;
     options.syncs = false;
     const auto store = RocksdbStore::open(folder, options);
-    if (!store) return tl::unexpected(store.error());
+    if (!store) return std::unexpected(store.error());
     if (auto copied = copy_in_shards(from, **store, shards, at); !copied) return copied;
   }
   const auto store = RocksdbStore::open(folder);
-  if (!store) return tl::unexpected(store.error());
+  if (!store) return std::unexpected(store.error());
   Replay replay;
   const auto report = verify_all(
       **store, replay, [&](std::uint64_t done, std::uint64_t) { at(2 * from.feed_end() + done); });
-  if (!report.is_clean()) return tl::unexpected(text_of(report.findings.front()));
+  if (!report.is_clean()) return std::unexpected(text_of(report.findings.front()));
   return {};
 }
 

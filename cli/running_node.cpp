@@ -40,20 +40,20 @@ struct Asker {
   httplib::Headers headers;
 };
 
-tl::expected<Asker, std::string> asker_of(const std::string& node) {
+std::expected<Asker, std::string> asker_of(const std::string& node) {
   const auto address = base_url(completed_url(node));
-  if (!address) return tl::unexpected(node + " is not a valid node address");
+  if (!address) return std::unexpected(node + " is not a valid node address");
   // The others are the node's own, in files that may be closed to whoever asks it.
   const auto secrets = secrets_from([](const char* variable) -> const char* {
     const bool is_ours = std::string_view{variable}.starts_with("USHER_OPERATOR_TOKEN");
     return is_ours ? std::getenv(variable) : nullptr;
   });
-  if (!secrets) return tl::unexpected(to_text(secrets.error()));
+  if (!secrets) return std::unexpected(to_text(secrets.error()));
   const auto& token = secrets->operator_token;
   if (!token)
-    return tl::unexpected<std::string>("set USHER_OPERATOR_TOKEN to access a running node");
+    return std::unexpected<std::string>("set USHER_OPERATOR_TOKEN to access a running node");
   auto client = client_at(*address);
-  if (!client->is_valid()) return tl::unexpected(node + " is not a valid node address");
+  if (!client->is_valid()) return std::unexpected(node + " is not a valid node address");
   client->set_connection_timeout(patience);
   client->set_read_timeout(patience);
   return Asker{std::move(client), {{"Authorization", "Bearer " + *token}}};
@@ -167,18 +167,18 @@ static int print_list(const std::string& node, const std::string& path) {
   });
 }
 
-tl::expected<NodeAnswer, std::string> read_from_node(const std::string& node,
-                                                     const std::string& path) {
+std::expected<NodeAnswer, std::string> read_from_node(const std::string& node,
+                                                      const std::string& path) {
   constexpr int tries_max = 10, too_many_requests = 429, unavailable = 503;
   const auto asker = asker_of(node);
-  if (!asker) return tl::unexpected(asker.error());
+  if (!asker) return std::unexpected(asker.error());
   for (int tries = 1;; ++tries) {
     const auto answer = asker->client->Get(path, asker->headers);
     auto why = complaint(answer, node);
     if (why.empty()) return NodeAnswer{answer->body, next_page(*answer)};
     const bool is_busy =
         answer && (answer->status == too_many_requests || answer->status == unavailable);
-    if (!is_busy || tries == tries_max) return tl::unexpected(std::move(why));
+    if (!is_busy || tries == tries_max) return std::unexpected(std::move(why));
     std::this_thread::sleep_for(std::chrono::seconds{1});
   }
 }
@@ -187,16 +187,16 @@ int list_unsettled(const std::string& node) {
   return print_list(node, "/api/admin/payments/unsettled");
 }
 
-tl::expected<std::string, std::string> ask_reconciliation(const std::string& node, bool start,
-                                                          bool is_original_stopped) {
+std::expected<std::string, std::string> ask_reconciliation(const std::string& node, bool start,
+                                                           bool is_original_stopped) {
   std::string path = "/api/admin/payments/reconciliation";
   if (start && is_original_stopped) path += "?originalStopped=true";
   const auto asker = asker_of(node);
-  if (!asker) return tl::unexpected(asker.error());
+  if (!asker) return std::unexpected(asker.error());
   const auto answer = start ? asker->client->Post(path, asker->headers, "{}", "application/json")
                             : asker->client->Get(path, asker->headers);
   if (auto why = complaint(answer, node, start ? 202 : 200); !why.empty())
-    return tl::unexpected(std::move(why));
+    return std::unexpected(std::move(why));
   return answer->body;
 }
 
@@ -264,12 +264,12 @@ int revoke_token(const std::string& node, const std::string& id_or_token) {
 
 // Of what only a node among others has. `send` asks for the target, once.
 using Send = std::function<httplib::Result(Client&, const char* target, const httplib::Headers&)>;
-static tl::expected<std::string, std::string> answer_of_cluster(const std::string& node,
-                                                                const std::string& path,
-                                                                const Send& send) {
+static std::expected<std::string, std::string> answer_of_cluster(const std::string& node,
+                                                                 const std::string& path,
+                                                                 const Send& send) {
   constexpr int tries_max = 60, not_found = 404, too_many_requests = 429;
   const auto asker = asker_of(node);
-  if (!asker) return tl::unexpected(asker.error());
+  if (!asker) return std::unexpected(asker.error());
   const auto target = "/api/admin/cluster" + path;
   auto answer = send(*asker->client, target.c_str(), asker->headers);
   // To compare a thousand shards takes more questions than a client may ask in a second.
@@ -278,22 +278,22 @@ static tl::expected<std::string, std::string> answer_of_cluster(const std::strin
     answer = send(*asker->client, target.c_str(), asker->headers);
   }
   if (answer && answer->status == not_found)
-    return tl::unexpected("the node at " + node +
-                          " is not in a cluster, or is too old to support this command");
-  if (auto why = complaint(answer, node); !why.empty()) return tl::unexpected(std::move(why));
+    return std::unexpected("the node at " + node +
+                           " is not in a cluster, or is too old to support this command");
+  if (auto why = complaint(answer, node); !why.empty()) return std::unexpected(std::move(why));
   return answer->body;
 }
 
-tl::expected<std::string, std::string> ask_cluster(const std::string& node,
-                                                   const std::string& path) {
+std::expected<std::string, std::string> ask_cluster(const std::string& node,
+                                                    const std::string& path) {
   return answer_of_cluster(node, path, [](Client& client, const char* target, const auto& headers) {
     return client.Get(target, headers);
   });
 }
 
-tl::expected<std::string, std::string> post_to_cluster(const std::string& node,
-                                                       const std::string& path,
-                                                       const std::string& body) {
+std::expected<std::string, std::string> post_to_cluster(const std::string& node,
+                                                        const std::string& path,
+                                                        const std::string& body) {
   return answer_of_cluster(node, path,
                            [&](Client& client, const char* target, const auto& headers) {
                              // Force may copy as much data as a backup.
@@ -302,8 +302,8 @@ tl::expected<std::string, std::string> post_to_cluster(const std::string& node,
                            });
 }
 
-tl::expected<std::string, std::string> delete_of_cluster(const std::string& node,
-                                                         const std::string& path) {
+std::expected<std::string, std::string> delete_of_cluster(const std::string& node,
+                                                          const std::string& path) {
   return answer_of_cluster(node, path, [](Client& client, const char* target, const auto& headers) {
     return client.Delete(target, headers);
   });

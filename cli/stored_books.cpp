@@ -22,7 +22,7 @@ namespace {
 using Journals = std::span<const Journal* const>;
 
 template <class A>
-tl::expected<Seen<A>, StorageError> aggregate_in(Journals journals, const typename A::Key& key) {
+std::expected<Seen<A>, StorageError> aggregate_in(Journals journals, const typename A::Key& key) {
   const ShardNumber shard = ShardMap{journals.front()->shard_count()}.shard_of(key.slot());
   return stored_aggregate<A>(*journals[shard], shard, key);
 }

@@ -23,7 +23,6 @@ find_library(CAF_IO caf_io REQUIRED)
 find_library(ROCKSDB librocksdb.a REQUIRED)
 find_library(JEMALLOC jemalloc REQUIRED)
 
-usher_dependency(dep_expected)  # libexpected-dev: header only, in /usr/include
 usher_dependency(dep_caf ${CAF_CORE} Threads::Threads)
 # CAF dereferences a null pointer to an empty tuple when it spawns a function without arguments.
 # libstdc++ would abort on that in code that is not optimised.

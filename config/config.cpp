@@ -185,11 +185,11 @@ std::optional<std::string> beginning_of(const std::filesystem::path& file) {
 
 // The file's only non-blank line, without its line ending. A byte order mark on that line is kept.
 // `may_be_binary`: the secret is a key of arbitrary bytes, not text.
-tl::expected<std::string, std::string> secret_in(const std::string& file, bool may_be_binary) {
+std::expected<std::string, std::string> secret_in(const std::string& file, bool may_be_binary) {
   const auto content = beginning_of(file);
   if (!content || content->empty())
-    return tl::unexpected(std::string{"can't be read, or is empty"});
-  const tl::unexpected<std::string> not_one_line{
+    return std::unexpected(std::string{"can't be read, or is empty"});
+  const std::unexpected<std::string> not_one_line{
       "must hold the secret on one line, and nothing else"};
   if (content->size() > file_bytes_max) return not_one_line;
   std::vector<std::string> lines;
@@ -197,7 +197,7 @@ tl::expected<std::string, std::string> secret_in(const std::string& file, bool m
   for (std::string line; lines.size() < 2 && std::getline(in, line);)
     if (!trimmed(without_bom(line), blanks_and_line_ends).empty()) lines.push_back(line);
   if (looks_like_utf16(*content) && (!may_be_binary || lines.size() != 1))
-    return tl::unexpected(std::string{"the file is UTF-16: save it as UTF-8"});
+    return std::unexpected(std::string{"the file is UTF-16: save it as UTF-8"});
   if (lines.size() != 1) return not_one_line;
   if (lines.front().ends_with('\r')) lines.front().pop_back();
   return lines.front();
@@ -224,28 +224,28 @@ std::string to_text(std::span<const ConfigError> errors) {
   return text;
 }
 
-tl::expected<void, ConfigError> apply_override(Config& config, const Override& change) {
+std::expected<void, ConfigError> apply_override(Config& config, const Override& change) {
   const Setting* setting = find_setting(change.key);
   if (!setting)
-    return tl::unexpected{
+    return std::unexpected{
         ConfigError{change.flag, change.key, change.text, did_you_mean(change.key)}};
   if (!assign(config, *setting, raw_from_text(*setting, change.text)))
-    return tl::unexpected{ConfigError{change.flag, change.key, '"' + change.text + '"',
-                                      "allowed: " + setting->allowed()}};
+    return std::unexpected{ConfigError{change.flag, change.key, '"' + change.text + '"',
+                                       "allowed: " + setting->allowed()}};
   return {};
 }
 
 Loaded parse_config(std::string_view toml, std::string_view name,
                     std::span<const Override> overrides) {
   if (const auto refused = find_unsafe_toml(toml))
-    return tl::unexpected{Errors{{std::string{name} + ":" + std::to_string(refused->line), "", "",
-                                  std::string{refused->why}}}};
+    return std::unexpected{Errors{{std::string{name} + ":" + std::to_string(refused->line), "", "",
+                                   std::string{refused->why}}}};
   const toml::parse_result parsed = toml::parse(toml, name);
   if (!parsed) {
     const toml::parse_error& error = parsed.error();
     const auto line = error.source().begin.line;
-    return tl::unexpected{Errors{{std::string{name} + ":" + std::to_string(line), "", "",
-                                  std::string{error.description()} + hint_of_quotes(toml, line)}}};
+    return std::unexpected{Errors{{std::string{name} + ":" + std::to_string(line), "", "",
+                                   std::string{error.description()} + hint_of_quotes(toml, line)}}};
   }
   Config config = defaults_for(parsed.table(), overrides);
   Errors errors, outdated;
@@ -263,7 +263,7 @@ Loaded parse_config(std::string_view toml, std::string_view name,
   config.has_chosen_fee = is_chosen("payments.platform_fee_basis_points");
   // Only then: a rule over two settings means nothing while one of them is not understood.
   if (errors.empty()) errors = check(config);
-  if (!errors.empty()) return tl::unexpected{std::move(errors)};
+  if (!errors.empty()) return std::unexpected{std::move(errors)};
   return config;
 }
 
@@ -275,7 +275,7 @@ bool has_setting(std::string_view toml, std::string_view key) {
 
 Loaded load_config(const std::filesystem::path& file, std::span<const Override> overrides) {
   const auto unreadable = [&](std::string why) {
-    return tl::unexpected{Errors{{file.string(), "", "", std::move(why)}}};
+    return std::unexpected{Errors{{file.string(), "", "", std::move(why)}}};
   };
   std::error_code error;
   const auto status = std::filesystem::status(file, error);
@@ -345,7 +345,7 @@ Errors check(const Config& config) {
   return errors;
 }
 
-tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const char*)>& lookup) {
+std::expected<Secrets, Errors> secrets_from(const std::function<const char*(const char*)>& lookup) {
   Errors errors;
   const auto read = [&](const std::string& variable) -> std::optional<std::string> {
     const char* value = lookup(variable.c_str());
@@ -357,7 +357,7 @@ tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const
     const auto file = read(variable + "_FILE");
     if (!file) return value;
     auto found = secret_in(*file, variable == "JWT_KEY");
-    if (value) found = tl::unexpected("must not be set together with " + variable);
+    if (value) found = std::unexpected("must not be set together with " + variable);
     if (!found) errors.push_back({"environment", variable + "_FILE", *file, found.error()});
     return found ? std::optional{*found} : std::nullopt;
   };
@@ -389,11 +389,11 @@ tl::expected<Secrets, Errors> secrets_from(const std::function<const char*(const
   if (secrets.jwt_key && trimmed(without_bom(*secrets.jwt_key), blanks_and_line_ends).empty())
     errors.push_back(
         {"environment", "JWT_KEY", "", "must not be blank: anyone could forge a session"});
-  if (!errors.empty()) return tl::unexpected(std::move(errors));
+  if (!errors.empty()) return std::unexpected(std::move(errors));
   return secrets;
 }
 
-tl::expected<Secrets, Errors> secrets_from_environment() {
+std::expected<Secrets, Errors> secrets_from_environment() {
   return secrets_from([](const char* variable) -> const char* { return std::getenv(variable); });
 }
 

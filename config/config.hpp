@@ -8,13 +8,13 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <filesystem>
 #include <functional>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 namespace usher {
@@ -344,7 +344,7 @@ struct Override {
   std::string text;  // "15m", "true", "64", "a,b"
 };
 
-using Loaded = tl::expected<Config, std::vector<ConfigError>>;
+using Loaded = std::expected<Config, std::vector<ConfigError>>;
 
 // Reads a TOML file over the defaults, then the overrides, then checks the whole. Reports every
 // mistake it finds, not only the first.
@@ -355,8 +355,8 @@ using Loaded = tl::expected<Config, std::vector<ConfigError>>;
                                   std::span<const Override> overrides = {});
 
 // Sets one value; what spans several settings is check()'s.
-[[nodiscard]] tl::expected<void, ConfigError> apply_override(Config& config,
-                                                             const Override& change);
+[[nodiscard]] std::expected<void, ConfigError> apply_override(Config& config,
+                                                              const Override& change);
 // Whether the text is TOML that gives this setting, such as "mail.from", a value.
 [[nodiscard]] bool has_setting(std::string_view toml, std::string_view key);
 
@@ -377,9 +377,9 @@ struct Secrets {
   // AWS_ENDPOINT_URL. Empty if not set.
   std::string s3_key_id = {}, s3_secret = {}, s3_region = {}, s3_endpoint = {};
 };
-[[nodiscard]] tl::expected<Secrets, std::vector<ConfigError>> secrets_from_environment();
+[[nodiscard]] std::expected<Secrets, std::vector<ConfigError>> secrets_from_environment();
 // For tests: `lookup` answers as getenv does.
-[[nodiscard]] tl::expected<Secrets, std::vector<ConfigError>> secrets_from(
+[[nodiscard]] std::expected<Secrets, std::vector<ConfigError>> secrets_from(
     const std::function<const char*(const char* variable)>& lookup);
 
 // Describes invisible bytes in JWT_KEY. They are kept, because existing sessions and peers use

@@ -120,7 +120,7 @@ void size_pools(Config& config, const Machine& machine) {
     config.readers.threads = threads(machine.processors / 2, memory / memory_per_reader, 2);
 }
 
-tl::expected<void, std::string> size_files(Sized& sized, const Machine& machine) {
+std::expected<void, std::string> size_files(Sized& sized, const Machine& machine) {
   auto& limits = sized.config.limits;
   const std::size_t most = machine.open_files_max;
   std::size_t rest = files_for_the_rest + sized.config.payments.workers +
@@ -128,9 +128,9 @@ tl::expected<void, std::string> size_files(Sized& sized, const Machine& machine)
                      (sized.config.cluster.is_on() ? files_of_cluster : 0);
   const std::size_t least = rest + tables_min + connections_min;
   if (most < least)
-    return tl::unexpected("the limit of open files is " + std::to_string(most) +
-                          ", and a node needs " + std::to_string(least) +
-                          " at least: raise it (ulimit -n, LimitNOFILE=)");
+    return std::unexpected("the limit of open files is " + std::to_string(most) +
+                           ", and a node needs " + std::to_string(least) +
+                           " at least: raise it (ulimit -n, LimitNOFILE=)");
   auto& webhooks = sized.config.webhooks.workers;
   webhooks = std::clamp<std::size_t>((most - least) / share_of_webhooks, 1, webhooks);
   rest += webhooks;
@@ -151,13 +151,13 @@ tl::expected<void, std::string> size_files(Sized& sized, const Machine& machine)
 
 }  // namespace
 
-tl::expected<Sized, std::string> size_to(Config config, const Machine& machine) {
+std::expected<Sized, std::string> size_to(Config config, const Machine& machine) {
   Sized sized;
   sized.config = std::move(config);
   size_memory(sized, machine);
   size_threads(sized.config, machine);
   size_pools(sized.config, machine);
-  if (auto files = size_files(sized, machine); !files) return tl::unexpected(files.error());
+  if (auto files = size_files(sized, machine); !files) return std::unexpected(files.error());
   // Streams stay open, so they must leave connections for other requests.
   auto& limits = sized.config.limits;
   limits.streams_max = std::min(limits.streams_max, limits.connections_max * 3 / 4);

@@ -2,8 +2,8 @@
 // may have: decided once, by the limits of open files and of memory.
 #pragma once
 
+#include <expected>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "config/config.hpp"
@@ -25,6 +25,6 @@ struct Sized {
 };
 
 // Fails, in words, where a node could not work.
-[[nodiscard]] tl::expected<Sized, std::string> size_to(Config config, const Machine& machine);
+[[nodiscard]] std::expected<Sized, std::string> size_to(Config config, const Machine& machine);
 
 }  // namespace usher

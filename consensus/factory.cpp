@@ -34,15 +34,15 @@ std::filesystem::path raft_library() {
   return {};
 }
 
-tl::expected<std::unique_ptr<ConsensusCore>, std::string> make_core(
+std::expected<std::unique_ptr<ConsensusCore>, std::string> make_core(
     CoreKind kind, CoreConfig config, const std::filesystem::path& library) {
   if (const char* wrong = what_is_wrong(config))
-    return tl::unexpected("invalid consensus configuration: " + std::string{wrong});
+    return std::unexpected("invalid consensus configuration: " + std::string{wrong});
   if (kind == CoreKind::alone)
     return std::unique_ptr<ConsensusCore>{new Solo{std::move(config.on_failure)}};
   const auto path = library.empty() ? raft_library() : library;
   if (path.empty())
-    return tl::unexpected(
+    return std::unexpected(
         std::string{library_name} +
         " was not found next to the executable or in ../lib/usher: cluster mode requires it");
   return Raft::make(config, path);

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <filesystem>
 #include <functional>
 #include <memory>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "consensus/consensus_core.hpp"
 
@@ -29,7 +29,7 @@ enum class CoreKind : std::uint8_t {
 // A core without a group. The error is a sentence: a configuration that can't be (also for the core
 // that would not look at it), or a library that is not there or can't be loaded. `library` only
 // counts for CoreKind::cluster; empty: raft_library().
-[[nodiscard]] tl::expected<std::unique_ptr<ConsensusCore>, std::string> make_core(
+[[nodiscard]] std::expected<std::unique_ptr<ConsensusCore>, std::string> make_core(
     CoreKind kind, CoreConfig config, const std::filesystem::path& library = {});
 
 // For simulations: each turn of a core of CoreKind::cluster costs some ten system calls, which is

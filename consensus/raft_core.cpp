@@ -72,19 +72,19 @@ void Raft::run_within(const std::filesystem::path& library, const std::function<
   if (call.thrown) std::rethrow_exception(call.thrown);
 }
 
-tl::expected<std::unique_ptr<ConsensusCore>, std::string> Raft::make(
+std::expected<std::unique_ptr<ConsensusCore>, std::string> Raft::make(
     const CoreConfig& config, const std::filesystem::path& library) {
   void* handle = load(library);
   if (!handle) {
     const char* why = ::dlerror();
-    return tl::unexpected("can't load the consensus library: " +
-                          std::string{why ? why : library.c_str()});
+    return std::unexpected("can't load the consensus library: " +
+                           std::string{why ? why : library.c_str()});
   }
   Functions functions;
   if (!look_up(handle, "core_new", functions.make) ||
       !look_up(handle, "core_free", functions.free) ||
       !look_up(handle, "core_turn", functions.turn))
-    return tl::unexpected(library.string() + " is not a consensus library");
+    return std::unexpected(library.string() + " is not a consensus library");
 
   std::string bytes;
   put(bytes, config.seed);
@@ -95,7 +95,7 @@ tl::expected<std::unique_ptr<ConsensusCore>, std::string> Raft::make(
   char reason[reason_bytes_max] = "";
   const std::int64_t core = functions.make(bytes.data(), bytes.size(), reason, sizeof reason);
   if (core == 0)
-    return tl::unexpected("the consensus library failed to initialize: " + std::string{reason});
+    return std::unexpected("the consensus library failed to initialize: " + std::string{reason});
   return std::unique_ptr<ConsensusCore>{
       new Raft{std::make_shared<const Functions>(functions), core, config.on_failure}};
 }

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <filesystem>
 #include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "consensus/consensus_core.hpp"
 
@@ -16,7 +16,7 @@ namespace usher::consensus {
 class Raft final : public ConsensusCore {
  public:
   // The error is a sentence.
-  static tl::expected<std::unique_ptr<ConsensusCore>, std::string> make(
+  static std::expected<std::unique_ptr<ConsensusCore>, std::string> make(
       const CoreConfig& config, const std::filesystem::path& library);
   // run_within_raft() of factory.hpp.
   static void run_within(const std::filesystem::path& library, const std::function<void()>& run);

@@ -17,13 +17,13 @@
 #include <array>
 #include <atomic>
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -193,14 +193,14 @@ struct Format;
 class Journal {
  public:
   // How many shards the store was created with; nullopt: it has no format yet.
-  static tl::expected<std::optional<ShardNumber>, std::string> stored_shard_count(
+  static std::expected<std::optional<ShardNumber>, std::string> stored_shard_count(
       const Store& store);
   // The label that it was given; empty: none yet.
-  static tl::expected<std::string, std::string> stored_label(const Store& store);
+  static std::expected<std::string, std::string> stored_label(const Store& store);
 
   // An error when the store is another application's; one without a format is nobody's yet.
-  static tl::expected<void, std::string> check_application(const Store& store,
-                                                           const ApplicationName& application);
+  static std::expected<void, std::string> check_application(const Store& store,
+                                                            const ApplicationName& application);
 
   ~Journal();
   Journal(const Journal&) = delete;
@@ -208,13 +208,13 @@ class Journal {
 
   // Creates the format in an empty store, else checks format version, application and shard count
   // against the options and continues where the store ends.
-  static tl::expected<std::unique_ptr<Journal>, std::string> open(Store& store,
-                                                                  JournalOptions options);
+  static std::expected<std::unique_ptr<Journal>, std::string> open(Store& store,
+                                                                   JournalOptions options);
 
   // Writes all appends as one batch with one sync. Each append is refused alone when its version
   // or epoch is wrong; a later append in the same call sees what earlier ones did. A storage
   // failure is one for all that were not refused.
-  [[nodiscard]] std::vector<tl::expected<Appended, StorageError>> write(
+  [[nodiscard]] std::vector<std::expected<Appended, StorageError>> write(
       std::span<const Append> appends);
 
   // ---- the steps of a write, for who decides what is committed
@@ -234,11 +234,11 @@ class Journal {
 
   // The sync commits it, as that of a node that is alone does; nothing may wait. Durable, and seen
   // by nobody, also not by the next turn. After a failure nothing can be written.
-  [[nodiscard]] tl::expected<void, StorageError> log(Turn& turn);
+  [[nodiscard]] std::expected<void, StorageError> log(Turn& turn);
   // What was logged last becomes visible, and this is what the appends are told.
-  std::vector<tl::expected<Appended, StorageError>> apply(Turn&& turn);
+  std::vector<std::expected<Appended, StorageError>> apply(Turn&& turn);
   // Or it is not known to be: what was not refused is told that nobody knows.
-  [[nodiscard]] static std::vector<tl::expected<Appended, StorageError>> give_up(Turn&& turn);
+  [[nodiscard]] static std::vector<std::expected<Appended, StorageError>> give_up(Turn&& turn);
 
   // Its sync does not commit it. Then its entries are taken as bytes, which may as well come from
   // another node that leads their shards; a record is made of them (encode_proposal), synced, and
@@ -246,7 +246,7 @@ class Journal {
   // comes in between.
   [[nodiscard]] std::vector<std::string> encode(const Turn& turn) const;
   // By any thread, while others read, prepare and apply; one at a time, and never beside log().
-  [[nodiscard]] tl::expected<RedoNumber, StorageError> sync(const std::string& record) const;
+  [[nodiscard]] std::expected<RedoNumber, StorageError> sync(const std::string& record) const;
   // `is_again`: it is of waiting_again().
   void keep(RedoNumber number, std::string record, bool is_again = false);
   // The record in which something has waited longest, if later ones were kept: a store forgets none
@@ -280,10 +280,10 @@ class Journal {
   [[nodiscard]] LogImage log_image(ShardNumber shard) const;
 
   // A new incarnation of the shard: durable before it returns. Older epochs are fenced from now on.
-  [[nodiscard]] tl::expected<Epoch, StorageError> begin_epoch(ShardNumber shard);
+  [[nodiscard]] std::expected<Epoch, StorageError> begin_epoch(ShardNumber shard);
   // The same for several by one sync, so that a start costs one, however slow the disk; the epochs
   // in the order of the shards. A shard that is named twice begins twice.
-  [[nodiscard]] tl::expected<std::vector<Epoch>, StorageError> begin_epochs(
+  [[nodiscard]] std::expected<std::vector<Epoch>, StorageError> begin_epochs(
       std::span<const ShardNumber> shards);
 
   // ---- partial stores. A store holds every shard until one is dropped. Reading a shard that is
@@ -305,43 +305,42 @@ class Journal {
   // two syncs. Not between sync() and keep(). After a failure nothing can be written.
   // Discards the shards with their logs and hard state. No later record may mention them. Shards
   // that are not held are ignored.
-  [[nodiscard]] tl::expected<void, StorageError> drop_shards(std::span<const ShardNumber> shards,
-                                                             WriteBatch also = {});
+  [[nodiscard]] std::expected<void, StorageError> drop_shards(std::span<const ShardNumber> shards,
+                                                              WriteBatch also = {});
   // Holds them again, empty. None may be purging. Shards that are held are ignored.
-  [[nodiscard]] tl::expected<void, StorageError> host_shards(std::span<const ShardNumber> shards,
-                                                             WriteBatch also = {});
+  [[nodiscard]] std::expected<void, StorageError> host_shards(std::span<const ShardNumber> shards,
+                                                              WriteBatch also = {});
 
   // ---- reading
 
-  [[nodiscard]] tl::expected<std::vector<Record>, StorageError> read_stream(
+  [[nodiscard]] std::expected<std::vector<Record>, StorageError> read_stream(
       ShardNumber shard, std::string_view stream, StreamVersion after, std::size_t limit,
       Reach reach = Reach::disk) const;
-  [[nodiscard]] tl::expected<std::optional<Snapshot>, StorageError> read_snapshot(
+  [[nodiscard]] std::expected<std::optional<Snapshot>, StorageError> read_snapshot(
       ShardNumber shard, std::string_view stream, Reach reach = Reach::disk) const;
   // By offset, from `from` on.
-  [[nodiscard]] tl::expected<std::vector<Record>, StorageError> read_shard(ShardNumber shard,
-                                                                           Offset from,
-                                                                           std::size_t limit) const;
+  [[nodiscard]] std::expected<std::vector<Record>, StorageError> read_shard(
+      ShardNumber shard, Offset from, std::size_t limit) const;
   // The same as they are stored, but no more than `bytes_max` behind the first, and none from one
   // on that is missing or can't be read. An error: that is the first.
-  [[nodiscard]] tl::expected<std::vector<std::string>, StorageError> read_bytes(
+  [[nodiscard]] std::expected<std::vector<std::string>, StorageError> read_bytes(
       ShardNumber shard, Offset from, Offset until, std::size_t bytes_max) const;
   // Reminders due up to and including `until`, behind `after` (in key order), at most `limit`.
-  [[nodiscard]] tl::expected<std::vector<ReminderKey>, StorageError> read_reminders(
+  [[nodiscard]] std::expected<std::vector<ReminderKey>, StorageError> read_reminders(
       ShardNumber shard, const std::optional<ReminderKey>& after, std::int64_t until,
       std::size_t limit) const;
   // Reads a snapshot as of the moment of a scan, while that runs.
-  using SnapshotAt = std::function<tl::expected<std::optional<Snapshot>, StorageError>(
+  using SnapshotAt = std::function<std::expected<std::optional<Snapshot>, StorageError>(
       ShardNumber shard, std::string_view stream)>;
   // Calls `visit` for each row in order until it returns false. One consistent moment.
-  [[nodiscard]] tl::expected<void, StorageError> scan_rows(
+  [[nodiscard]] std::expected<void, StorageError> scan_rows(
       const RowQuery& query,
       const std::function<bool(const Row&, const SnapshotAt& snapshot_at)>& visit) const;
   // The first `limit` rows alone. That is much cheaper while others are written: a moment that has
   // the snapshots, too, needs all that was written in its place first.
-  [[nodiscard]] tl::expected<std::vector<Row>, StorageError> read_rows(
+  [[nodiscard]] std::expected<std::vector<Row>, StorageError> read_rows(
       const RowQuery& query, std::size_t limit, Reach reach = Reach::disk) const;
-  [[nodiscard]] tl::expected<std::vector<FeedRecord>, StorageError> read_feed(
+  [[nodiscard]] std::expected<std::vector<FeedRecord>, StorageError> read_feed(
       FeedSeq after, std::size_t limit) const;
 
   [[nodiscard]] FeedSeq feed_end() const { return feed_end_.load(); }  // seq of the last record
@@ -349,9 +348,9 @@ class Journal {
   // Covers apply(), by which a standalone node writes.
   [[nodiscard]] bool is_applying() const { return is_applying_.load(); }
   // A point read, which is cheaper than finding no events with read_stream().
-  [[nodiscard]] tl::expected<bool, StorageError> has_stream(ShardNumber shard,
-                                                            std::string_view stream,
-                                                            Reach reach) const;
+  [[nodiscard]] std::expected<bool, StorageError> has_stream(ShardNumber shard,
+                                                             std::string_view stream,
+                                                             Reach reach) const;
   // The latest time in any record, also of one that waits: the clock may have been set back since.
   [[nodiscard]] CommitStamp newest_stamp() const { return newest_stamp_.load(); }
   // Nodes pass this on with each request and answer, and later records get higher stamps than any
@@ -383,26 +382,26 @@ class Journal {
   Journal(Store& store, JournalOptions options);
 
   // Opening.
-  tl::expected<void, std::string> check_label();
-  tl::expected<void, std::string> create_format();
-  tl::expected<void, std::string> raise_format(const keys::Format& stored);
-  tl::expected<void, std::string> recover();
-  tl::expected<void, std::string> recover_shard(ShardNumber shard);
-  tl::expected<void, std::string> recover_feed();
-  tl::expected<void, std::string> recover_waiting();
-  tl::expected<void, std::string> check_ends() const;
+  std::expected<void, std::string> check_label();
+  std::expected<void, std::string> create_format();
+  std::expected<void, std::string> raise_format(const keys::Format& stored);
+  std::expected<void, std::string> recover();
+  std::expected<void, std::string> recover_shard(ShardNumber shard);
+  std::expected<void, std::string> recover_feed();
+  std::expected<void, std::string> recover_waiting();
+  std::expected<void, std::string> check_ends() const;
 
   // Partial stores (journal_holdings.cpp).
-  tl::expected<void, std::string> recover_holdings(const keys::Format& format);
-  tl::expected<void, std::string> restore_feed();
-  tl::expected<void, std::string> resume_purges();
-  tl::expected<void, StorageError> write_before_waiting(const WriteBatch& batch);
+  std::expected<void, std::string> recover_holdings(const keys::Format& format);
+  std::expected<void, std::string> restore_feed();
+  std::expected<void, std::string> resume_purges();
+  std::expected<void, StorageError> write_before_waiting(const WriteBatch& batch);
 
   // Writing.
   Refusal check(const Append& append);
   Refusal check_streams(const Append& append);
-  tl::expected<bool, StorageError> is_current(const StreamAppend& stream,
-                                              const StreamPlace& place) const;
+  std::expected<bool, StorageError> is_current(const StreamAppend& stream,
+                                               const StreamPlace& place) const;
   static Appended put_records(const Append& append, keys::ShardTail& tail, Turn& turn);
   static void end_entry(ShardNumber shard, const keys::ShardTail& tail, Offset records, Turn& turn);
 
@@ -416,11 +415,11 @@ class Journal {
   [[nodiscard]] std::optional<StreamVersion> waiting_version(ShardNumber shard,
                                                              std::string_view stream) const;
 
-  [[nodiscard]] tl::expected<Record, StorageError> read_record(ShardNumber shard, Offset offset,
-                                                               Reach reach = Reach::disk) const;
-  [[nodiscard]] tl::expected<std::vector<Record>, StorageError> read_run(ShardNumber shard,
-                                                                         Offset from,
-                                                                         std::size_t count) const;
+  [[nodiscard]] std::expected<Record, StorageError> read_record(ShardNumber shard, Offset offset,
+                                                                Reach reach = Reach::disk) const;
+  [[nodiscard]] std::expected<std::vector<Record>, StorageError> read_run(ShardNumber shard,
+                                                                          Offset from,
+                                                                          std::size_t count) const;
 
   Store& store_;
   JournalOptions options_;
@@ -449,7 +448,7 @@ class Journal::Turn {
   static constexpr std::size_t no_entry = static_cast<std::size_t>(-1);
   // For who proposes: what an append is told if it is refused; or which of the entries has it (or
   // none: it appends nothing), and its answer, with a seq that counts from the entry's first, as 0.
-  [[nodiscard]] const std::vector<tl::expected<Appended, StorageError>>& outcomes() const {
+  [[nodiscard]] const std::vector<std::expected<Appended, StorageError>>& outcomes() const {
     return outcomes_;
   }
   [[nodiscard]] std::size_t entry_of(std::size_t append) const { return entry_of_[append]; }
@@ -464,7 +463,7 @@ class Journal::Turn {
   std::vector<Offset> records_;         // likewise: how many
   std::vector<std::size_t> ends_;       // of the entries' changes in the batch
   std::vector<keys::ShardTail> tails_;  // where their shards end with them
-  std::vector<tl::expected<Appended, StorageError>> outcomes_;     // if it is applied
+  std::vector<std::expected<Appended, StorageError>> outcomes_;    // if it is applied
   std::vector<std::size_t> entry_of_;                              // by append
   std::vector<FeedSeq> first_seqs_;                                // by entry, likewise
   std::vector<std::pair<std::uint64_t, StreamVersion>> versions_;  // by VersionCache::stream_id

@@ -114,8 +114,8 @@ class MemoryMoment final : public Moment {
   MemoryMoment(const MemoryMoment&) = delete;
   MemoryMoment& operator=(const MemoryMoment&) = delete;
 
-  tl::expected<std::optional<std::string>, StorageError> get(Family family,
-                                                             std::string_view key) const override {
+  std::expected<std::optional<std::string>, StorageError> get(Family family,
+                                                              std::string_view key) const override {
     const std::lock_guard lock{disk_->mutex_};
     return disk_->value_at(family, key, moment_);
   }
@@ -324,7 +324,7 @@ void MemoryDisk::end_reader() {
 MemoryStore::MemoryStore(std::shared_ptr<MemoryDisk> disk)
     : disk_(std::move(disk)), incarnation_(disk_->begin_incarnation()) {}
 
-tl::expected<void, StorageError> MemoryStore::write(const WriteBatch& batch) {
+std::expected<void, StorageError> MemoryStore::write(const WriteBatch& batch) {
   auto waiting = take_waiting();
   const auto written = write_before(waiting, batch, *this);
   const std::lock_guard lock{disk_->mutex_};
@@ -342,31 +342,31 @@ std::vector<WaitingRecord> MemoryStore::take_waiting() {
   return std::exchange(disk_->waiting_, {});
 }
 
-tl::expected<RedoNumber, StorageError> MemoryStore::log(const std::string& record,
-                                                        const std::optional<NewestRecord>& newest) {
+std::expected<RedoNumber, StorageError> MemoryStore::log(
+    const std::string& record, const std::optional<NewestRecord>& newest) {
   std::unique_lock lock{disk_->mutex_};
   const auto is_over = [&] { return failed_ || disk_->incarnation_ != incarnation_; };
-  if (is_over()) return tl::unexpected(StorageError::unavailable);
+  if (is_over()) return std::unexpected(StorageError::unavailable);
   auto fault = std::exchange(disk_->fail_next_, std::nullopt);
   if (const auto hook = disk_->hook_; hook && !fault) {
     lock.unlock();
     fault = hook(batch_of(record));
     lock.lock();
-    if (is_over()) return tl::unexpected(StorageError::unavailable);
+    if (is_over()) return std::unexpected(StorageError::unavailable);
   }
   if (fault) {
     failed_ = true;
     if (*fault == MemoryDisk::Outcome::kept) disk_->undecided_ = record;
-    return tl::unexpected(StorageError::unavailable);
+    return std::unexpected(StorageError::unavailable);
   }
   disk_->log(record);
   if (newest) disk_->acknowledged_ = newest;
   return disk_->batches_written_;
 }
 
-tl::expected<std::optional<std::string>, StorageError> MemoryStore::get(Family family,
-                                                                        std::string_view key,
-                                                                        Reach) const {
+std::expected<std::optional<std::string>, StorageError> MemoryStore::get(Family family,
+                                                                         std::string_view key,
+                                                                         Reach) const {
   const std::lock_guard lock{disk_->mutex_};
   return disk_->value_at(family, key, disk_->moment_);
 }

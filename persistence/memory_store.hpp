@@ -110,12 +110,12 @@ class MemoryStore final : public Store {
   // Ends the incarnation before it: a store that was open on this disk can't write any more.
   explicit MemoryStore(std::shared_ptr<MemoryDisk> disk);
 
-  tl::expected<void, StorageError> write(const WriteBatch& batch) override;
-  tl::expected<RedoNumber, StorageError> log(const std::string& record,
-                                             const std::optional<NewestRecord>& newest) override;
+  std::expected<void, StorageError> write(const WriteBatch& batch) override;
+  std::expected<RedoNumber, StorageError> log(const std::string& record,
+                                              const std::optional<NewestRecord>& newest) override;
   void apply(std::string entries, RedoNumber done) override;
   std::vector<WaitingRecord> take_waiting() override;
-  tl::expected<std::optional<std::string>, StorageError> get(
+  std::expected<std::optional<std::string>, StorageError> get(
       Family family, std::string_view key, Reach reach = Reach::disk) const override;
   std::unique_ptr<Cursor> scan(Family family, KeyRange range,
                                Reach reach = Reach::disk) const override;

@@ -6,11 +6,11 @@
 
 #include <array>
 #include <cstdint>
+#include <expected>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <utility>
 #include <vector>
 
@@ -100,7 +100,7 @@ struct KeyRange {
 class Moment {
  public:
   virtual ~Moment() = default;
-  [[nodiscard]] virtual tl::expected<std::optional<std::string>, StorageError> get(
+  [[nodiscard]] virtual std::expected<std::optional<std::string>, StorageError> get(
       Family family, std::string_view key) const = 0;
   [[nodiscard]] virtual std::unique_ptr<Cursor> scan(Family family, KeyRange range) const = 0;
 };
@@ -117,11 +117,11 @@ class Store {
   virtual ~Store() = default;
   // Atomic and, on success, synced. One thread at a time. After any failure every later write
   // fails as well: a failed fsync is never retried on the same file.
-  [[nodiscard]] virtual tl::expected<void, StorageError> write(const WriteBatch& batch) = 0;
+  [[nodiscard]] virtual std::expected<void, StorageError> write(const WriteBatch& batch) = 0;
   // The two halves of a write of what shards agree upon. First a record (redo.hpp) becomes durable
   // behind all before it, with `newest` acknowledged by it, and is seen by nobody; its number.
   // Fails as write() does.
-  [[nodiscard]] virtual tl::expected<RedoNumber, StorageError> log(
+  [[nodiscard]] virtual std::expected<RedoNumber, StorageError> log(
       const std::string& record, const std::optional<NewestRecord>& newest) = 0;
   // Then, when it is known to be committed, its changes are made, and seen by all readers when this
   // returns. `entries` is such a record again, of logged entries only; with it, everything of the
@@ -131,7 +131,7 @@ class Store {
   // order. Once.
   [[nodiscard]] virtual std::vector<WaitingRecord> take_waiting() = 0;
   // Any thread.
-  [[nodiscard]] virtual tl::expected<std::optional<std::string>, StorageError> get(
+  [[nodiscard]] virtual std::expected<std::optional<std::string>, StorageError> get(
       Family family, std::string_view key, Reach reach = Reach::disk) const = 0;
   [[nodiscard]] virtual std::unique_ptr<Cursor> scan(Family family, KeyRange range,
                                                      Reach reach = Reach::disk) const = 0;

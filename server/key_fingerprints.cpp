@@ -86,7 +86,7 @@ std::string KeyFingerprints::unannounced_changes(const Journal* journal) const {
   return changes;
 }
 
-tl::expected<void, std::string> KeyFingerprints::remember() const {
+std::expected<void, std::string> KeyFingerprints::remember() const {
   for (const Variable& variable : variables_) {
     const auto file = key_fingerprints::file_of(data_, variable.name);
     const std::string text = variable.file_text();
@@ -96,8 +96,8 @@ tl::expected<void, std::string> KeyFingerprints::remember() const {
   return {};
 }
 
-tl::expected<void, std::string> announce_new_key(const std::filesystem::path& data,
-                                                 std::string_view variable) {
+std::expected<void, std::string> announce_new_key(const std::filesystem::path& data,
+                                                  std::string_view variable) {
   const auto file = key_fingerprints::file_of(data, variable);
   if (auto written = replace_file(file, ""); !written) return written;
   // The operator may be root, and the node another user.
@@ -105,7 +105,7 @@ tl::expected<void, std::string> announce_new_key(const std::filesystem::path& da
   std::error_code error;
   permissions(file, perms::group_read | perms::others_read, std::filesystem::perm_options::add,
               error);
-  if (error) return tl::unexpected{"cannot change the mode of " + file.string()};
+  if (error) return std::unexpected{"cannot change the mode of " + file.string()};
   return {};
 }
 

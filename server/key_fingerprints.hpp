@@ -4,10 +4,10 @@
 #pragma once
 
 #include <array>
+#include <expected>
 #include <filesystem>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "config/config.hpp"
@@ -28,7 +28,7 @@ class KeyFingerprints {
   // Without the journal, only the fingerprints are compared.
   [[nodiscard]] std::string unannounced_changes(const Journal* journal) const;
   // Stores the present keys' fingerprints, which ends an announcement.
-  [[nodiscard]] tl::expected<void, std::string> remember() const;
+  [[nodiscard]] std::expected<void, std::string> remember() const;
 
  private:
   struct Variable {
@@ -46,7 +46,7 @@ class KeyFingerprints {
 };
 
 // Lets the next start have another value for this variable, or none.
-[[nodiscard]] tl::expected<void, std::string> announce_new_key(const std::filesystem::path& data,
-                                                               std::string_view variable);
+[[nodiscard]] std::expected<void, std::string> announce_new_key(const std::filesystem::path& data,
+                                                                std::string_view variable);
 
 }  // namespace usher::cli

@@ -2,9 +2,9 @@
 // prices. A thousand in it are ten dollars or a thousand yen.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "base/currency.hpp"
 #include "base/hundredths.hpp"
@@ -33,13 +33,13 @@ inline constexpr std::string_view hundredths_suffix = " (payments.hundredths)";
 
 // Whether the store counts in hundredths although ISO 4217 gives `currency` another unit. Release
 // 0.1.0 wrote no label and always counted in hundredths.
-[[nodiscard]] inline tl::expected<bool, std::string> needs_hundredths(const Store& store,
-                                                                      const Currency& currency) {
+[[nodiscard]] inline std::expected<bool, std::string> needs_hundredths(const Store& store,
+                                                                       const Currency& currency) {
   if (has_iso_decimals(in_hundredths(currency))) return false;
   const auto shards = Journal::stored_shard_count(store);
-  if (!shards) return tl::unexpected{shards.error()};
+  if (!shards) return std::unexpected{shards.error()};
   const auto label = Journal::stored_label(store);
-  if (!label) return tl::unexpected{label.error()};
+  if (!label) return std::unexpected{label.error()};
   return label->empty() ? shards->has_value() : *label == label_of(in_hundredths(currency));
 }
 

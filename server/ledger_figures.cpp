@@ -79,7 +79,8 @@ Task<std::size_t> count_refused_payees(Invocation call) {
   std::size_t refused = 0;
   for (const PayeeBalance& each : payees) {
     const auto payee = co_await attempt(ledger.get_payee(each.payee, call.deadline()));
-    if (!payee && !is(payee.error(), Rejection::not_found)) co_return tl::unexpected{payee.error()};
+    if (!payee && !is(payee.error(), Rejection::not_found))
+      co_return std::unexpected{payee.error()};
     if (payee && payee->state->payouts && payee->state->payouts->refusals > 0) ++refused;
   }
   co_return refused;

@@ -15,7 +15,7 @@ constexpr int asked_max = 4;  // with the one that is being made
 
 void refuse(const Callback<http::BackupTaken>& done, const std::string& why) {
   log::error("the backup failed", {{"why", why}});
-  done(tl::unexpected(Refusal{Failure::unavailable, 0, why}));
+  done(std::unexpected(Refusal{Failure::unavailable, 0, why}));
 }
 
 void log_made(const BackupMade& made, const std::filesystem::path& folder) {

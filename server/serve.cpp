@@ -47,9 +47,9 @@ namespace {
 
 // Without JWT_KEY a development key is made once and kept in the data directory, for its owner
 // only.
-tl::expected<std::string, std::string> signing_key(const Secrets& secrets,
-                                                   const std::filesystem::path& data,
-                                                   UnfinishedDirectory& unfinished) {
+std::expected<std::string, std::string> signing_key(const Secrets& secrets,
+                                                    const std::filesystem::path& data,
+                                                    UnfinishedDirectory& unfinished) {
   if (secrets.jwt_key) return *secrets.jwt_key;
   const auto file = data / "jwt_key";
   std::string key;
@@ -60,15 +60,15 @@ tl::expected<std::string, std::string> signing_key(const Secrets& secrets,
   }
   // Another one in its place would sign everybody out.
   if (std::error_code ignored; !in.is_open() && std::filesystem::exists(file, ignored))
-    return tl::unexpected{"can't read " + file.string() + ", the session signing key"};
+    return std::unexpected{"can't read " + file.string() + ", the session signing key"};
   unsigned char random[32];
   if (RAND_bytes(random, sizeof random) != 1)
-    return tl::unexpected{std::string{"the random number generator failed"}};
+    return std::unexpected{std::string{"the random number generator failed"}};
   key = to_hex({reinterpret_cast<const char*>(random), sizeof random});
   unfinished.add(file);
   // Before anybody is signed in by it: without it all would be signed out after a power cut.
   if (const auto written = replace_file(file, key); !written)
-    return tl::unexpected{written.error()};
+    return std::unexpected{written.error()};
   log::warn("JWT_KEY is not set: generated a development key", {{"file", file.string()}});
   return key;
 }
@@ -121,24 +121,24 @@ struct Checked {
   std::shared_ptr<const http::StaticFiles> page;  // null: none
 };
 
-tl::expected<Checked, Fault> check(const ServeArguments& arguments, const Machine& machine) {
+std::expected<Checked, Fault> check(const ServeArguments& arguments, const Machine& machine) {
   auto sized = size_to(arguments.config, machine);
-  if (!sized) return tl::unexpected{Fault{sized.error()}};
+  if (!sized) return std::unexpected{Fault{sized.error()}};
   const Config& config = sized->config;
   auto secrets = secrets_from_environment();
-  if (!secrets) return tl::unexpected{Fault{to_text(secrets.error()), exit_usage}};
+  if (!secrets) return std::unexpected{Fault{to_text(secrets.error()), exit_usage}};
   auto wrong = apply_facts(sized->config, *secrets, arguments.production);
   if (wrong.empty()) wrong = check_here(config, arguments.data, arguments.backups);
-  if (!wrong.empty()) return tl::unexpected{Fault{to_text(wrong), exit_usage}};
+  if (!wrong.empty()) return std::unexpected{Fault{to_text(wrong), exit_usage}};
   if (!config.archive.url.empty())
     if (const auto bucket = archive::open_bucket(bucket_options(config.archive.url, *secrets));
         !bucket)
-      return tl::unexpected{Fault{"archive.url: " + bucket.error(), exit_usage}};
+      return std::unexpected{Fault{"archive.url: " + bucket.error(), exit_usage}};
   const bool has_card_form =
       config.payments.uses_stripe() && !config.payments.stripe_publishable_key.empty();
   auto page = http::load_page(page_folder(config.web.folder), has_card_form);
   if (!page)
-    return tl::unexpected{
+    return std::unexpected{
         Fault{"the page in " + config.web.folder + ": " + page.error(), exit_usage}};
   return Checked{*std::move(sized), *std::move(secrets), *std::move(page)};
 }
@@ -155,13 +155,13 @@ void log_start(const ServeArguments& arguments, const Sized& sized) {
 }
 
 // Whether the directory is the one that was meant, and one that a node may serve by itself.
-tl::expected<void, std::string> check_directory(const ServeArguments& arguments) {
+std::expected<void, std::string> check_directory(const ServeArguments& arguments) {
   if (auto why =
           why_not_to_serve(arguments.data, arguments.expect_data, arguments.config.cluster.is_on());
       !why.empty())
-    return tl::unexpected{std::move(why)};
+    return std::unexpected{std::move(why)};
   if (!arguments.config.cluster.is_on())
-    if (const auto why = why_not_alone(arguments.data)) return tl::unexpected{*why};
+    if (const auto why = why_not_alone(arguments.data)) return std::unexpected{*why};
   return {};
 }
 
@@ -200,21 +200,21 @@ struct OpenShop {
 };
 
 // Turns payments.hundredths on if the store needs it.
-tl::expected<OpenShop, std::string> open_shop(Checked& checked, const Clock& clock,
-                                              const std::filesystem::path& data,
-                                              UnfinishedDirectory& unfinished) {
+std::expected<OpenShop, std::string> open_shop(Checked& checked, const Clock& clock,
+                                               const std::filesystem::path& data,
+                                               UnfinishedDirectory& unfinished) {
   Config& config = checked.sized.config;
   const RocksdbOptions store_options = store_options_of(checked.sized);
   if (const auto forced = finish_forcing(data, store_options, begin_restored_shop); !forced)
-    return tl::unexpected{forced.error()};
+    return std::unexpected{forced.error()};
   auto store = RocksdbStore::open(data, store_options);
-  if (!store) return tl::unexpected{store.error()};
+  if (!store) return std::unexpected{store.error()};
   // Until somebody can be answered nothing in it is promised.
   if ((*store)->is_new()) unfinished.remove_unless_completed();
   auto key = signing_key(checked.secrets, data, unfinished);
-  if (!key) return tl::unexpected{key.error()};
+  if (!key) return std::unexpected{key.error()};
   const auto hundredths = needs_hundredths(**store, currency_of(config));
-  if (!hundredths) return tl::unexpected{hundredths.error()};
+  if (!hundredths) return std::unexpected{hundredths.error()};
   if (*hundredths && !std::exchange(config.payments.hundredths, true))
     log::warn(
         "this data directory stores prices in hundredths, as release 0.1.0 did; continuing with "
@@ -226,7 +226,7 @@ tl::expected<OpenShop, std::string> open_shop(Checked& checked, const Clock& clo
   options.application = TicketShop::application();
   options.label = label_of(currency_of(config));
   auto journal = Journal::open(**store, options);
-  if (!journal) return tl::unexpected{journal.error()};
+  if (!journal) return std::unexpected{journal.error()};
   return OpenShop{*std::move(store), *std::move(key), *std::move(journal)};
 }
 

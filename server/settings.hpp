@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "actors/market/core/options.hpp"
 #include "actors/market/events/delivery/subscription_door.hpp"

@@ -37,9 +37,9 @@ bool listens_beyond_loopback(const Config& config) {
 
 // Is it an address of this machine, and may we have the port? Whether it is taken is another
 // question: that changes from one moment to the next.
-tl::expected<void, std::string> check_listen(const std::string& listen) {
+std::expected<void, std::string> check_listen(const std::string& listen) {
   const auto at = http::listen_address(listen);
-  if (!at) return tl::unexpected(at.error());
+  if (!at) return std::unexpected(at.error());
   asio::error_code error;
   const asio::ip::tcp::endpoint endpoint{asio::ip::make_address(at->address, error), at->port};
   asio::io_context context;
@@ -48,7 +48,7 @@ tl::expected<void, std::string> check_listen(const std::string& listen) {
   if (!error) acceptor.set_option(asio::socket_base::reuse_address(true), error);
   if (!error) acceptor.bind(endpoint, error);
   if (!error || error == asio::error::address_in_use) return {};
-  return tl::unexpected("can't listen on this address: " + error.message());
+  return std::unexpected("can't listen on this address: " + error.message());
 }
 
 }  // namespace

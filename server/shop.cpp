@@ -244,7 +244,7 @@ http::FrontOptions Shop::front_settings() {
   return settings;
 }
 
-tl::expected<void, std::string> Shop::start() {
+std::expected<void, std::string> Shop::start() {
   if (!load_takedowns(parts_.journal))
     log::error("cannot read the takedowns, so event replays may show removed titles");
   start_if_it_can(parts_.place, node_);       // everything that it may call is there

@@ -5,11 +5,11 @@
 
 #include <atomic>
 #include <cstdint>
+#include <expected>
 #include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "actors/market/archive/archiver.hpp"
@@ -60,7 +60,7 @@ class Shop {
   Shop& operator=(const Shop&) = delete;
 
   // Serves from now on; a node of a cluster refuses until it has joined. In words, why it can't.
-  [[nodiscard]] tl::expected<void, std::string> start();
+  [[nodiscard]] std::expected<void, std::string> start();
   [[nodiscard]] std::string address() const;  // http://HOST:PORT, of a shop that has started
 
   // Looks after the node until it is to end: the program's exit status.

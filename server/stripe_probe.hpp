@@ -11,7 +11,7 @@
 
 namespace usher::cli {
 
-using ProbeAnswer = tl::expected<HttpsAnswer, NoAnswer>;
+using ProbeAnswer = std::expected<HttpsAnswer, NoAnswer>;
 // Stripe's message is left out, because it quotes a part of a wrong key.
 [[nodiscard]] std::string outcome_of(const ProbeAnswer& answer);
 

@@ -50,7 +50,7 @@ asio::awaitable<Answered<Draw>> create(AnyDoor& door, AskOptions options, As as)
     const auto answer = co_await std::move(asking);
     if (answer) co_return drawn;
     const bool is_taken = answer.error().why == decltype(Refusal::why){rejections::already_exists};
-    if (!is_taken || draws == draws_max) co_return tl::unexpected{answer.error()};
+    if (!is_taken || draws == draws_max) co_return std::unexpected{answer.error()};
   }
 }
 

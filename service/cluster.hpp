@@ -6,6 +6,7 @@
 #include <array>
 #include <atomic>
 #include <chrono>
+#include <expected>
 #include <filesystem>
 #include <functional>
 #include <memory>
@@ -14,7 +15,6 @@
 #include <string>
 #include <string_view>
 #include <thread>
-#include <tl/expected.hpp>
 #include <utility>
 #include <vector>
 
@@ -105,7 +105,7 @@ class ClusterPart {
   // written since, and outlives this. Loads the library of consensus, whose threads inherit this
   // one's scheduling. `agreements`: what must not differ between the nodes, beside what the journal
   // says.
-  static tl::expected<std::unique_ptr<ClusterPart>, std::string> open(
+  static std::expected<std::unique_ptr<ClusterPart>, std::string> open(
       caf::actor_system& system, const ClusterOptions& options, const std::filesystem::path& data,
       const Journal& journal, std::vector<Agreement> agreements);
 
@@ -155,8 +155,8 @@ class ClusterPart {
   [[nodiscard]] StoreId member_store(NodeNumber node) const;
   // This node goes on alone from its next start on (forcing.hpp). Gives what may be lost by that,
   // or why not, in words. Any thread; waits for the disk.
-  [[nodiscard]] tl::expected<std::string, std::string> force(const Runtime& runtime,
-                                                             bool accepts_loss);
+  [[nodiscard]] std::expected<std::string, std::string> force(const Runtime& runtime,
+                                                              bool accepts_loss);
   // Behind the stop of the node: the others hear at once that it is gone.
   void close();
 
@@ -174,14 +174,14 @@ class ClusterPart {
   void stand_aside_if_damaged(const Journal& journal);
   [[nodiscard]] std::optional<std::string> why_not_force(const Runtime& runtime) const;
   [[nodiscard]] std::optional<std::string> why_not_change(const NodeChange& change) const;
-  [[nodiscard]] tl::expected<std::string, std::string> force_bootstrap(std::string loss,
-                                                                       bool accepts_loss);
+  [[nodiscard]] std::expected<std::string, std::string> force_bootstrap(std::string loss,
+                                                                        bool accepts_loss);
   [[nodiscard]] bool begin_start(const Runtime& runtime);  // false: it has failed
   void keep_past();
   void let_go_of_leavers(const Runtime& runtime);
   // By number - 1.
   [[nodiscard]] std::vector<std::size_t> votes_in_all() const;  // in how many shards
-  bool has(const tl::expected<void, std::string>& kept);
+  bool has(const std::expected<void, std::string>& kept);
 
   std::filesystem::path data_, backups_;
   NodeNumber self_ = 0;
@@ -243,17 +243,17 @@ struct NodePlace {
 };
 
 // For the node that is made next, over that journal, which lies in `data`.
-[[nodiscard]] tl::expected<NodePlace, std::string> take_place(const ClusterOptions& options,
-                                                              std::size_t scheduler_threads,
-                                                              const std::filesystem::path& data,
-                                                              const Journal& journal,
-                                                              std::vector<Agreement> agreements);
+[[nodiscard]] std::expected<NodePlace, std::string> take_place(const ClusterOptions& options,
+                                                               std::size_t scheduler_threads,
+                                                               const std::filesystem::path& data,
+                                                               const Journal& journal,
+                                                               std::vector<Agreement> agreements);
 template <class App>
-tl::expected<NodePlace, std::string> take_place(const ClusterOptions& options,
-                                                std::size_t scheduler_threads,
-                                                const std::filesystem::path& data,
-                                                const Journal& journal,
-                                                std::vector<Agreement> agreements = {}) {
+std::expected<NodePlace, std::string> take_place(const ClusterOptions& options,
+                                                 std::size_t scheduler_threads,
+                                                 const std::filesystem::path& data,
+                                                 const Journal& journal,
+                                                 std::vector<Agreement> agreements = {}) {
   agreements.insert(agreements.begin(), {"application", App::application().name});
   return take_place(options, scheduler_threads, data, journal, std::move(agreements));
 }

@@ -3,11 +3,11 @@
 #pragma once
 
 #include <cstdlib>
+#include <expected>
 #include <filesystem>
 #include <functional>
 #include <memory>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "actors/runtime/application.hpp"
 #include "actors/runtime/codec/slips.hpp"
@@ -38,8 +38,8 @@ constexpr bool have_own_streams(AggregateList<As...>) {
 // Opens an application's data directory, or makes it. What was thrown away of it (forget_directory)
 // is made again. `clock` must outlive the journal.
 template <class App>
-tl::expected<OpenData, std::string> open_data(const std::filesystem::path& data, const Clock& clock,
-                                              ShardNumber shard_count) {
+std::expected<OpenData, std::string> open_data(const std::filesystem::path& data,
+                                               const Clock& clock, ShardNumber shard_count) {
   static_assert(have_own_streams(typename AllResidents<App>::List{}),
                 "two aggregates have the same stream_kind; 'k' is the runtime's own");
   const auto begin_anew = [](Store& forced) {
@@ -48,25 +48,25 @@ tl::expected<OpenData, std::string> open_data(const std::filesystem::path& data,
     });
   };
   if (auto forced = finish_forcing(data, {}, begin_anew); !forced)
-    return tl::unexpected(std::move(forced.error()));
+    return std::unexpected(std::move(forced.error()));
   auto store = open_store_of<App>(data, {});
-  if (!store) return tl::unexpected(std::move(store.error()));
+  if (!store) return std::unexpected(std::move(store.error()));
   auto forgotten = underived_shards(**store);
-  if (!forgotten) return tl::unexpected(std::move(forgotten.error()));
+  if (!forgotten) return std::unexpected(std::move(forgotten.error()));
   if (!forgotten->empty()) {
     ReplayOf<App> replay;
     if (auto rebuilt = rebuild_all(**store, replay); !rebuilt)
-      return tl::unexpected(std::move(rebuilt.error()));
+      return std::unexpected(std::move(rebuilt.error()));
     if (!replay.findings().empty())
-      return tl::unexpected("failed to rebuild derived data: " +
-                            text_of(replay.findings().front()));
+      return std::unexpected("failed to rebuild derived data: " +
+                             text_of(replay.findings().front()));
   }
   JournalOptions options;
   options.shard_count = shard_count;
   options.clock_us = [&clock] { return clock.now_us(); };
   options.application = App::application();
   auto journal = Journal::open(**store, options);
-  if (!journal) return tl::unexpected(std::move(journal.error()));
+  if (!journal) return std::unexpected(std::move(journal.error()));
   return OpenData{*std::move(store), *std::move(journal)};
 }
 

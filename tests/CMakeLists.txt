@@ -28,7 +28,7 @@ target_compile_definitions(usher_test_paths PRIVATE USHER_SOURCE_DIR="${PROJECT_
 usher_one_unit(usher_test_paths)
 
 add_library(usher_test_main OBJECT support/main.cpp)
-target_link_libraries(usher_test_main PUBLIC usher_test_paths dep_doctest dep_expected)
+target_link_libraries(usher_test_main PUBLIC usher_test_paths dep_doctest)
 usher_optimise(-O1 usher_test_main usher_test_paths)
 
 add_test(NAME copy_servers

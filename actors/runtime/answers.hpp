@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <variant>
 #include <vector>
 
@@ -34,12 +34,12 @@ struct Refusal {
 };
 
 template <class T>
-using Answered = tl::expected<T, Refusal>;
+using Answered = std::expected<T, Refusal>;
 template <class T>
 using Callback = std::function<void(Answered<T>)>;
 
-inline tl::unexpected<Refusal> failed_with(Failure failure) {
-  return tl::unexpected(Refusal{failure, 0, {}});
+inline std::unexpected<Refusal> failed_with(Failure failure) {
+  return std::unexpected(Refusal{failure, 0, {}});
 }
 
 // The aggregate behind the command: durable, never older than the answer that it is.

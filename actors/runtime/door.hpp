@@ -196,7 +196,7 @@ class Door {
     const ShardNumber shard = runtime.shards.shard_of(slot_of(key));
     auto stored = stored_aggregate<A>(runtime.journal, shard, key, reach);
     if (!stored || !runtime.directory.is_readable(shard)) return failed_with(Failure::unavailable);
-    if (stored->version == 0) return tl::unexpected(Refusal{rejections::not_found, 0, {}});
+    if (stored->version == 0) return std::unexpected(Refusal{rejections::not_found, 0, {}});
     return *std::move(stored);
   }
 

@@ -55,7 +55,7 @@ class Once final : public AnyOnce {
   // Whoever asked is not ours: what its callback throws ends no actor. What it asks next is for the
   // same request.
   void answer(Answered<T> value) noexcept { settle(&value, value ? nullptr : &value.error()); }
-  void refuse(Refusal refusal) noexcept override { answer(tl::unexpected(std::move(refusal))); }
+  void refuse(Refusal refusal) noexcept override { answer(std::unexpected(std::move(refusal))); }
 
  private:
   void call(void* value) override { done_(std::move(*static_cast<Answered<T>*>(value))); }

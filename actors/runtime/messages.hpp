@@ -96,7 +96,7 @@ struct AppendRequest {
   Append append;
 };
 struct AppendAnswer {
-  tl::expected<Appended, StorageError> outcome;
+  std::expected<Appended, StorageError> outcome;
 };
 
 // Host -> journal actor, of a node that is not alone: is what is applied of this shard still the
@@ -142,7 +142,7 @@ struct RemindersChanged {
   Offset at = 0;  // of the commit, in its shard
 };
 struct RemindersRead {
-  tl::expected<std::vector<ReminderKey>, StorageError> reminders;
+  std::expected<std::vector<ReminderKey>, StorageError> reminders;
 };
 // Reminder actor -> shard -> the aggregate that wanted it.
 struct Due {
@@ -157,8 +157,8 @@ struct BatchHandled {
 // The outcome is a message, so that recovery can await it.
 template <class A>
 struct Recovered {
-  tl::expected<Seen<A>, StorageError> outcome;  // version 0: does not exist
-  bool is_late = false;                         // nobody waits for it any more, so nothing was read
+  std::expected<Seen<A>, StorageError> outcome;  // version 0: does not exist
+  bool is_late = false;  // nobody waits for it any more, so nothing was read
 };
 
 // Node -> shard, when everything is wired: begin, under this epoch, which is committed. Journal

@@ -76,8 +76,8 @@ void write_evidence(const Evidence& evidence, const std::string& about, std::ost
   for (const Records& records : evidence.records) write(out, records.data(), records.size());
 }
 
-tl::expected<Evidence, std::string> read_evidence(std::istream& in) {
-  const auto fail = [](const char* why) { return tl::unexpected(std::string{why}); };
+std::expected<Evidence, std::string> read_evidence(std::istream& in) {
+  const auto fail = [](const char* why) { return std::unexpected(std::string{why}); };
   std::array<std::uint64_t, 3> counts{};
   if (!read(in, counts.data(), counts.size())) return fail("it ends before its records");
   const auto [tickets, calls, record_size] = counts;

@@ -4,10 +4,10 @@
 // (trace.hpp).
 #pragma once
 
+#include <expected>
 #include <istream>
 #include <ostream>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "bench/lab/record.hpp"
 
@@ -20,6 +20,6 @@ inline constexpr std::string_view evidence_opening = "{\"evidence\":2,";
 // `about`: one line of JSON, {"evidence":2,...}.
 void write_evidence(const Evidence& evidence, const std::string& about, std::ostream& out);
 // Behind the first line. The error says what is wrong with the file.
-[[nodiscard]] tl::expected<Evidence, std::string> read_evidence(std::istream& in);
+[[nodiscard]] std::expected<Evidence, std::string> read_evidence(std::istream& in);
 
 }  // namespace usher::lab

@@ -17,7 +17,7 @@ namespace usher::cli {
 namespace {
 
 using Json = nlohmann::json;
-using Answer = tl::expected<std::string, std::string>;
+using Answer = std::expected<std::string, std::string>;
 
 // ---- answers in words. These throw when it is something else's.
 
@@ -157,7 +157,7 @@ Answer shown(const Answer& answer, const std::string& node, bool json, const Tex
   try {
     return text_of(Json::parse(*answer));
   } catch (const Json::exception&) {
-    return tl::unexpected(node + " returned no cluster status");
+    return std::unexpected(node + " returned no cluster status");
   }
 }
 
@@ -207,11 +207,11 @@ std::string path_of(std::uint16_t node) { return "/nodes/" + std::to_string(node
 
 }  // namespace
 
-tl::expected<ClusterSeen, std::string> look_at_cluster(const std::string& node) {
+std::expected<ClusterSeen, std::string> look_at_cluster(const std::string& node) {
   const auto answer = ask_cluster(node);
-  if (!answer) return tl::unexpected(answer.error());
+  if (!answer) return std::unexpected(answer.error());
   auto seen = cluster_in(*answer);
-  if (!seen) return tl::unexpected(node + " returned no cluster status");
+  if (!seen) return std::unexpected(node + " returned no cluster status");
   return *std::move(seen);
 }
 

@@ -27,9 +27,9 @@ StripeOptions options_of(const Config& config, const Secrets& secrets) {
   return options;
 }
 
-tl::unexpected<std::string> failure_of(const stripe::Exchange& reply) {
-  if (!reply.http) return tl::unexpected{"Stripe cannot be reached: " + reply.http.error().why};
-  return tl::unexpected{"Stripe has refused it: " + stripe::describe(*reply.http, reply.body)};
+std::unexpected<std::string> failure_of(const stripe::Exchange& reply) {
+  if (!reply.http) return std::unexpected{"Stripe cannot be reached: " + reply.http.error().why};
+  return std::unexpected{"Stripe has refused it: " + stripe::describe(*reply.http, reply.body)};
 }
 
 bool lists(const stripe::Exchange& list, const char* field, const std::string& value) {
@@ -46,22 +46,22 @@ StripeAccount::StripeAccount(const Config& config, const Secrets& secrets)
       domain_(base_url(completed_url(config.server.public_url)).value().at.host),
       options_(stripe_account::options_of(config, secrets)) {}
 
-tl::expected<void, std::string> StripeAccount::check_key() {
+std::expected<void, std::string> StripeAccount::check_key() {
   const stripe::Exchange reply{client_.get("/v1/charges", {{"limit", "1"}})};
   if (reply.status() == 401)
-    return tl::unexpected<std::string>{"Stripe does not know this STRIPE_KEY"};
+    return std::unexpected<std::string>{"Stripe does not know this STRIPE_KEY"};
   if (!reply.succeeded()) return stripe_account::failure_of(reply);
   return {};
 }
 
-tl::expected<std::string, std::string> StripeAccount::register_webhook() {
+std::expected<std::string, std::string> StripeAccount::register_webhook() {
   using namespace stripe_account;
   const stripe::Exchange known{client_.get("/v1/webhook_endpoints", {{"limit", "100"}})};
   if (!known.succeeded()) return failure_of(known);
   if (lists(known, "url", webhook_))
-    return tl::unexpected{"Stripe already has one for " + webhook_ +
-                          ". Copy its signing secret from Stripe's dashboard into "
-                          "STRIPE_WEBHOOK_SECRET, or delete it there"};
+    return std::unexpected{"Stripe already has one for " + webhook_ +
+                           ". Copy its signing secret from Stripe's dashboard into "
+                           "STRIPE_WEBHOOK_SECRET, or delete it there"};
   Form form{{"url", webhook_},
             {"api_version", std::string{stripe::pinned_version}},
             {"description", "Usher"}};
@@ -72,11 +72,11 @@ tl::expected<std::string, std::string> StripeAccount::register_webhook() {
   if (!made.succeeded()) return failure_of(made);
   std::string secret = stripe::text_at(made.body, "secret");
   if (!secret.starts_with("whsec_") || std::ranges::any_of(secret, [](char c) { return c <= ' '; }))
-    return tl::unexpected<std::string>{"Stripe's reply has no signing secret"};
+    return std::unexpected<std::string>{"Stripe's reply has no signing secret"};
   return secret;
 }
 
-tl::expected<void, std::string> StripeAccount::register_domain() {
+std::expected<void, std::string> StripeAccount::register_domain() {
   using namespace stripe_account;
   const Form domain{{"domain_name", domain_}};
   const stripe::Exchange known{client_.get("/v1/payment_method_domains", domain)};

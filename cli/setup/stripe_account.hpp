@@ -1,8 +1,8 @@
 // What `usher init` registers at Stripe. Each call blocks, and its error is for the operator.
 #pragma once
 
+#include <expected>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "actors/market/payments/stripe_client.hpp"
 #include "config/config.hpp"
@@ -13,11 +13,11 @@ class StripeAccount {
  public:
   StripeAccount(const Config& config, const Secrets& secrets);
 
-  [[nodiscard]] tl::expected<void, std::string> check_key();
+  [[nodiscard]] std::expected<void, std::string> check_key();
   // Gives the new endpoint's signing secret. It fails if the shop's address has an endpoint.
-  [[nodiscard]] tl::expected<std::string, std::string> register_webhook();
+  [[nodiscard]] std::expected<std::string, std::string> register_webhook();
   // Apple Pay, Google Pay and Link appear only on a registered domain. It can be repeated.
-  [[nodiscard]] tl::expected<void, std::string> register_domain();
+  [[nodiscard]] std::expected<void, std::string> register_domain();
 
  private:
   const std::string webhook_, domain_;

@@ -11,8 +11,8 @@
 namespace usher {
 namespace {
 
-tl::unexpected<Refusal> refuse(decltype(Refusal::why) why) {
-  return tl::unexpected(Refusal{why, 0, {}});
+std::unexpected<Refusal> refuse(decltype(Refusal::why) why) {
+  return std::unexpected(Refusal{why, 0, {}});
 }
 
 RowQuery rows_behind(std::string prefix, std::optional<std::string> after) {
@@ -153,7 +153,7 @@ Answered<Page<ShownComment>> read_comments(const Journal& journal, const ListLim
 }
 
 Answered<Listing> listing_of(const Answered<Page<ShownPost>>& page) {
-  if (!page) return tl::unexpected(page.error());
+  if (!page) return std::unexpected(page.error());
   Json posts = Json::object();
   for (const ShownPost& post : page->rows)
     posts[post.id] = {
@@ -162,7 +162,7 @@ Answered<Listing> listing_of(const Answered<Page<ShownPost>>& page) {
 }
 
 Answered<Listing> listing_of(const Answered<Page<ShownComment>>& page) {
-  if (!page) return tl::unexpected(page.error());
+  if (!page) return std::unexpected(page.error());
   return Listing{comments_json(page->rows).dump(), page->next};
 }
 

@@ -93,10 +93,10 @@ Awaitable<Response> comments(BlogService& blog, const Request& request, int stat
 // Whose comments the path names, if there is such a post. What exists does so for ever: no race.
 Awaitable<Answered<CommentsOf>> find_post(BlogService& blog, const Request& request) {
   const auto id = PostId::parse(request.path_param("id"));
-  if (!id) co_return tl::unexpected{Refusal{rejections::not_found, 0, {}}};
+  if (!id) co_return std::unexpected{Refusal{rejections::not_found, 0, {}}};
   auto looking = get<Post>(blog.node.door(), *id, in_time(blog).deadline);
   const auto post = co_await std::move(looking);
-  if (!post) co_return tl::unexpected{post.error()};
+  if (!post) co_return std::unexpected{post.error()};
   co_return CommentsOf{*id, post->state->at_us};
 }
 
@@ -166,7 +166,7 @@ Awaitable<Response> page_events(BlogService& blog, const Request& request) {
     blog.feed.read(*position, limits.rows_max, request.client, std::move(done));
   });
   const auto page = co_await std::move(merging);
-  if (!page) co_return respond(200, "/events", tl::unexpected{page.error()});
+  if (!page) co_return respond(200, "/events", std::unexpected{page.error()});
   Json events = Json::array();
   for (const FeedRecord& each : page->records) {
     events.push_back(event_of(each.record));

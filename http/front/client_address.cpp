@@ -36,20 +36,20 @@ asio::ip::address unmapped(const asio::ip::address& address) {
   return asio::ip::make_address_v4(asio::ip::v4_mapped, address.to_v6());
 }
 
-tl::expected<Networks, std::string> Networks::parse(const std::vector<std::string>& texts) {
+std::expected<Networks, std::string> Networks::parse(const std::vector<std::string>& texts) {
   Networks networks;
   for (const std::string& text : texts) {
     const auto slash = std::min(text.find('/'), text.size());
     asio::error_code error;
     const auto address = asio::ip::make_address(text.substr(0, slash), error);
-    if (error) return tl::unexpected(text);
+    if (error) return std::unexpected(text);
     const int bits_max = address.is_v4() ? 32 : 128;
     int bits = bits_max;
     if (slash < text.size()) {
       const char* end = text.data() + text.size();
       const auto read = std::from_chars(text.data() + slash + 1, end, bits);
       if (read.ec != std::errc{} || read.ptr != end || bits < 0 || bits > bits_max)
-        return tl::unexpected(text);
+        return std::unexpected(text);
     }
     networks.networks_.push_back({as_v6(address), address.is_v4() ? bits + v4_prefix_bits : bits});
   }

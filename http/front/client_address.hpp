@@ -2,10 +2,10 @@
 #pragma once
 
 #include <asio/ip/address.hpp>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "http/front/message.hpp"
@@ -19,7 +19,7 @@ namespace usher::http {
 class Networks {
  public:
   // The error names the entry that is none.
-  [[nodiscard]] static tl::expected<Networks, std::string> parse(
+  [[nodiscard]] static std::expected<Networks, std::string> parse(
       const std::vector<std::string>& texts);
   [[nodiscard]] bool contain(const asio::ip::address& address) const;
 

@@ -15,25 +15,25 @@ Complaint must_be_between(ErrorCode code, std::string_view field, std::uint64_t 
   return {code, message.english().append(" ").append(unit), std::string{field}};
 }
 
-tl::expected<std::string, Complaint> text_between(const JsonBody& body, std::string_view field,
-                                                  std::size_t characters_min,
-                                                  std::size_t characters_max) {
+std::expected<std::string, Complaint> text_between(const JsonBody& body, std::string_view field,
+                                                   std::size_t characters_min,
+                                                   std::size_t characters_max) {
   const auto* found = body.find(field);
   if (found && found->kind == JsonField::Kind::string)
     if (const auto characters = count_code_points(found->text);
         characters >= characters_min && characters <= characters_max)
       return found->text;
-  return tl::unexpected{
+  return std::unexpected{
       must_be_between(code::bad_request, field, characters_min, characters_max, "characters")};
 }
 
-tl::expected<std::string, Response> read_text(const Request& request, std::string_view field,
-                                              std::size_t characters_min,
-                                              std::size_t characters_max) {
+std::expected<std::string, Response> read_text(const Request& request, std::string_view field,
+                                               std::size_t characters_min,
+                                               std::size_t characters_max) {
   const auto body = parse_body(request, {});
-  if (!body) return tl::unexpected{problem(body.error())};
+  if (!body) return std::unexpected{problem(body.error())};
   auto text = text_between(*body, field, characters_min, characters_max);
-  if (!text) return tl::unexpected{problem(Complaints{std::move(text.error())})};
+  if (!text) return std::unexpected{problem(Complaints{std::move(text.error())})};
   return *std::move(text);
 }
 

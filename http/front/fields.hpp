@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "http/front/json_body.hpp"
 
@@ -15,14 +15,14 @@ namespace usher::http {
                                         std::uint64_t max, std::string_view unit);
 
 // The field as it was sent, when it is text of so many characters.
-[[nodiscard]] tl::expected<std::string, Complaint> text_between(const JsonBody& body,
-                                                                std::string_view field,
-                                                                std::size_t characters_min,
-                                                                std::size_t characters_max);
+[[nodiscard]] std::expected<std::string, Complaint> text_between(const JsonBody& body,
+                                                                 std::string_view field,
+                                                                 std::size_t characters_min,
+                                                                 std::size_t characters_max);
 // The same of a body that says nothing else; the error is the answer.
-[[nodiscard]] tl::expected<std::string, Response> read_text(const Request& request,
-                                                            std::string_view field,
-                                                            std::size_t characters_min,
-                                                            std::size_t characters_max);
+[[nodiscard]] std::expected<std::string, Response> read_text(const Request& request,
+                                                             std::string_view field,
+                                                             std::size_t characters_min,
+                                                             std::size_t characters_max);
 
 }  // namespace usher::http

@@ -47,10 +47,10 @@ Front::Front(FrontOptions options, Router router, std::shared_ptr<EventStreams> 
 
 Front::~Front() { stop(); }
 
-tl::expected<void, std::string> Front::start() {
+std::expected<void, std::string> Front::start() {
   raise_file_limit();
   auto proxies = Networks::parse(options_.trusted_proxies);
-  if (!proxies) return tl::unexpected("trusted proxy is not a network: " + proxies.error());
+  if (!proxies) return std::unexpected("trusted proxy is not a network: " + proxies.error());
   state_->trusted_proxies = std::move(*proxies);
   const bool any_tls = std::any_of(options_.listen.begin(), options_.listen.end(),
                                    [](const ListenAddress& address) { return address.tls; });
@@ -84,7 +84,7 @@ tl::expected<void, std::string> Front::start() {
   return {};
 }
 
-tl::expected<void, std::string> Front::open_listeners() {
+std::expected<void, std::string> Front::open_listeners() {
   const auto inherited =
       options_.inherit_sockets ? inherited_sockets(options_.leaves_sockets) : std::vector<int>{};
   const std::size_t last = options_.listen.size() - 1;
@@ -92,7 +92,7 @@ tl::expected<void, std::string> Front::open_listeners() {
   for (std::size_t i = 0; i <= last || i < inherited.size(); ++i) {
     const int socket = i < inherited.size() ? inherited[i] : -1;
     auto listener = Listener::open(options_.listen[std::min(i, last)], socket, threads_, *state_);
-    if (!listener) return tl::unexpected(listener.error());
+    if (!listener) return std::unexpected(listener.error());
     listeners_.push_back(std::move(*listener));
     if (socket >= 0)
       log::info("using the service manager's socket; the listen setting is ignored",
@@ -157,7 +157,7 @@ void Front::stop() {
   }
 }
 
-tl::expected<void, std::string> Front::reload_tls() { return state_->tls.load(); }
+std::expected<void, std::string> Front::reload_tls() { return state_->tls.load(); }
 
 std::vector<HostPort> Front::addresses() const {
   std::vector<HostPort> addresses;

@@ -4,10 +4,10 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "base/host_port.hpp"
@@ -62,12 +62,12 @@ class Front {
   Front(const Front&) = delete;
   Front& operator=(const Front&) = delete;
 
-  [[nodiscard]] tl::expected<void, std::string> start();
+  [[nodiscard]] std::expected<void, std::string> start();
   // Accepts no more, answers what is in flight, ends streams and idle connections; returns when
   // that is done or its time is over. Idempotent; not on an io thread.
   void stop();
   // New connections get the certificate that the files hold now; existing ones go on.
-  [[nodiscard]] tl::expected<void, std::string> reload_tls();
+  [[nodiscard]] std::expected<void, std::string> reload_tls();
 
   // In the order of `listen`. Where it really is, whatever was asked for.
   [[nodiscard]] std::vector<HostPort> addresses() const;
@@ -75,7 +75,7 @@ class Front {
   [[nodiscard]] FrontStats stats() const;
 
  private:
-  [[nodiscard]] tl::expected<void, std::string> open_listeners();
+  [[nodiscard]] std::expected<void, std::string> open_listeners();
   [[nodiscard]] bool wait_for_connections(std::int64_t ms_max) const;
   [[nodiscard]] bool give_up_answers(std::int64_t ms_max) const;
   void close_listeners();

@@ -168,9 +168,9 @@ BodyError with_encoding_cause(BodyError error, std::string_view body) {
 }
 
 // False if the body counts as {}.
-tl::expected<bool, BodyError> has_json(const Request& request, const BodyRules& rules) {
+std::expected<bool, BodyError> has_json(const Request& request, const BodyRules& rules) {
   const auto unsupported = [](ErrorCode code, const char* why) {
-    return tl::unexpected{BodyError{415, {code, why}}};
+    return std::unexpected{BodyError{415, {code, why}}};
   };
   if (request.body.empty()) return false;
   const auto type = content_type_of(request);
@@ -182,7 +182,7 @@ tl::expected<bool, BodyError> has_json(const Request& request, const BodyRules& 
                        "The body must be JSON: send it with Content-Type: application/json");
   if (!type.is_json) return rules.reads_any_type;
   if (!type.is_utf8)
-    return tl::unexpected{
+    return std::unexpected{
         BodyError{rules.json_only ? 415 : 400,
                   {code::unsupported_charset, "Only the charset UTF-8 is supported"}}};
   return true;
@@ -254,34 +254,34 @@ Response problem(const BodyError& error) {
   return response;
 }
 
-tl::expected<JsonDocument, BodyError> parse_json(std::string_view text, const BodyRules& rules) {
+std::expected<JsonDocument, BodyError> parse_json(std::string_view text, const BodyRules& rules) {
   DocumentReader reader{rules, text.size()};
   // The parser takes a NUL for the end of its input; in JSON text there is no such byte.
   if (text.find('\0') == std::string_view::npos &&
       WideJson::sax_parse(with_plain_spaces(std::string{text}), &reader))
     return reader.take();
-  if (!rules.json_only) return tl::unexpected{reader.error()};
-  return tl::unexpected{with_encoding_cause(reader.error(), text)};
+  if (!rules.json_only) return std::unexpected{reader.error()};
+  return std::unexpected{with_encoding_cause(reader.error(), text)};
 }
 
-tl::expected<JsonValue, BodyError> read_json(const Request& request, const BodyRules& rules) {
+std::expected<JsonValue, BodyError> read_json(const Request& request, const BodyRules& rules) {
   const auto is_json = has_json(request, rules);
-  if (!is_json) return tl::unexpected{is_json.error()};
+  if (!is_json) return std::unexpected{is_json.error()};
   if (!*is_json) return JsonValue{};
   if (!request.json) {
     auto document = parse_json(request.body, rules);
-    if (!document) return tl::unexpected{std::move(document.error())};
+    if (!document) return std::unexpected{std::move(document.error())};
     request.json = std::make_shared<const JsonDocument>(*std::move(document));
   }
   return request.json->root();
 }
 
-tl::expected<JsonBody, BodyError> parse_body(const Request& request, const BodyRules& rules) {
+std::expected<JsonBody, BodyError> parse_body(const Request& request, const BodyRules& rules) {
   const auto is_json = has_json(request, rules);
-  if (!is_json) return tl::unexpected{is_json.error()};
+  if (!is_json) return std::unexpected{is_json.error()};
   if (!*is_json) return JsonBody{};
   const auto document = parse_json(request.body, rules);
-  if (!document) return tl::unexpected{document.error()};
+  if (!document) return std::unexpected{document.error()};
   return top_level_of(document->root(), rules.names);
 }
 

@@ -2,11 +2,11 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "http/front/errors.hpp"
@@ -55,16 +55,16 @@ struct BodyRules {
 
 // An empty body counts as {}. 400: malformed, not UTF-8, too deep, neither an object nor an array.
 // 415: not JSON, compressed, in another charset than UTF-8.
-[[nodiscard]] tl::expected<JsonBody, BodyError> parse_body(const Request& request,
-                                                           const BodyRules& rules);
+[[nodiscard]] std::expected<JsonBody, BodyError> parse_body(const Request& request,
+                                                            const BodyRules& rules);
 
 // The same for the whole body, which the request then owns. Only the first successful call parses,
 // so its limits on depth and keys are those that count.
-[[nodiscard]] tl::expected<JsonValue, BodyError> read_json(const Request& request,
-                                                           const BodyRules& rules);
+[[nodiscard]] std::expected<JsonValue, BodyError> read_json(const Request& request,
+                                                            const BodyRules& rules);
 
 // An object or an array that is not the body of a request.
-[[nodiscard]] tl::expected<JsonDocument, BodyError> parse_json(std::string_view text,
-                                                               const BodyRules& rules = {});
+[[nodiscard]] std::expected<JsonDocument, BodyError> parse_json(std::string_view text,
+                                                                const BodyRules& rules = {});
 
 }  // namespace usher::http

@@ -138,17 +138,18 @@ std::vector<std::pair<std::string, std::string>> page_headers(bool card_form) {
   return {{"Content-Security-Policy", std::move(policy)}, {"Referrer-Policy", "same-origin"}};
 }
 
-tl::expected<std::shared_ptr<const StaticFiles>, std::string> StaticFiles::load(
+std::expected<std::shared_ptr<const StaticFiles>, std::string> StaticFiles::load(
     const StaticFileOptions& options) {
   auto files = std::make_shared<StaticFiles>();
   files->page_headers_ = options.page_headers;
   files->page_paths_ = options.page_paths;
-  if (auto read = files->read_folder(options); !read) return tl::unexpected(read.error());
-  if (!files->find(page_path)) return tl::unexpected("no index.html in " + options.folder.string());
+  if (auto read = files->read_folder(options); !read) return std::unexpected(read.error());
+  if (!files->find(page_path))
+    return std::unexpected("no index.html in " + options.folder.string());
   return files;
 }
 
-tl::expected<void, std::string> StaticFiles::read_folder(const StaticFileOptions& options) {
+std::expected<void, std::string> StaticFiles::read_folder(const StaticFileOptions& options) {
   std::unordered_map<std::string, std::shared_ptr<const std::string>> contents;
   std::size_t bytes = 0;
   std::error_code error;
@@ -160,18 +161,18 @@ tl::expected<void, std::string> StaticFiles::read_folder(const StaticFileOptions
     if (!is_served(*entries)) continue;
     bytes += entries->file_size(ignored);
     if (bytes > options.bytes_max || contents.size() >= options.files_max)
-      return tl::unexpected(options.folder.string() + " holds more than " +
-                            std::to_string(options.bytes_max) + " bytes or " +
-                            std::to_string(options.files_max) + " files");
+      return std::unexpected(options.folder.string() + " holds more than " +
+                             std::to_string(options.bytes_max) + " bytes or " +
+                             std::to_string(options.files_max) + " files");
     auto content = read_file(entries->path());
     if (!content)
-      return tl::unexpected("cannot read " + entries->path().string() + ": " +
-                            content.error().message());
+      return std::unexpected("cannot read " + entries->path().string() + ": " +
+                             content.error().message());
     const auto path = "/" + entries->path().lexically_relative(options.folder).generic_string();
     contents.emplace(path, std::make_shared<const std::string>(std::move(*content)));
   }
   if (error)
-    return tl::unexpected("cannot read " + options.folder.string() + ": " + error.message());
+    return std::unexpected("cannot read " + options.folder.string() + ": " + error.message());
 
   const auto is_compressed_form = [&](const std::string& path) {
     return std::any_of(encodings.begin(), encodings.end(), [&](const Encoding& encoding) {

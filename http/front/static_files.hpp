@@ -4,12 +4,12 @@
 
 #include <asio/awaitable.hpp>
 #include <cstddef>
+#include <expected>
 #include <filesystem>
 #include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <unordered_map>
 #include <utility>
 #include <vector>
@@ -40,7 +40,7 @@ using PageHook =
 class StaticFiles {
  public:
   // The error says what cannot be served: a folder without index.html, or one that is too large.
-  [[nodiscard]] static tl::expected<std::shared_ptr<const StaticFiles>, std::string> load(
+  [[nodiscard]] static std::expected<std::shared_ptr<const StaticFiles>, std::string> load(
       const StaticFileOptions& options);
 
   // GET and HEAD of a file; index.html for the page's own paths, and for others without a file
@@ -63,7 +63,7 @@ class StaticFiles {
     std::vector<Form> forms;  // the smallest first; the last one is as it is
   };
 
-  tl::expected<void, std::string> read_folder(const StaticFileOptions& options);
+  std::expected<void, std::string> read_folder(const StaticFileOptions& options);
   [[nodiscard]] const File* find(std::string_view path) const;
   [[nodiscard]] Response respond_with(const File& file, const Request& request) const;
 

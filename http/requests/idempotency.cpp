@@ -11,14 +11,14 @@
 
 namespace usher::http {
 
-tl::expected<std::optional<std::string>, Complaint> key_of(const Request& request,
-                                                           std::size_t length_max) {
+std::expected<std::optional<std::string>, Complaint> key_of(const Request& request,
+                                                            std::size_t length_max) {
   const auto value = request.headers.joined("Idempotency-Key");
   if (!value) return std::nullopt;
   const bool fits = !value->empty() && value->size() <= length_max &&
                     std::all_of(value->begin(), value->end(), is_visible);
   if (!fits)
-    return tl::unexpected{
+    return std::unexpected{
         complaint_of(code::invalid_idempotency_key,
                      phrase("Idempotency-Key must be 1 to {0} visible characters", length_max))};
   return std::string{*value};

@@ -3,10 +3,10 @@
 // node and after any crash. (docs/decisions/0003)
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "actors/market/core/once.hpp"
@@ -18,11 +18,11 @@ namespace usher::http {
 
 // nullopt without the header; a complaint when it is empty, there twice, longer than the limit, or
 // has other characters than visible ASCII.
-[[nodiscard]] tl::expected<std::optional<std::string>, Complaint> key_of(const Request& request,
-                                                                         std::size_t length_max);
+[[nodiscard]] std::expected<std::optional<std::string>, Complaint> key_of(const Request& request,
+                                                                          std::size_t length_max);
 
 // Where only some clients may send one: nullopt, whatever stands there, unless `is_known`.
-[[nodiscard]] inline tl::expected<std::optional<std::string>, Complaint> key_where(
+[[nodiscard]] inline std::expected<std::optional<std::string>, Complaint> key_where(
     bool is_known, const Request& request, std::size_t length_max) {
   if (!is_known) return std::nullopt;
   return key_of(request, length_max);

@@ -85,7 +85,7 @@ Validated<OrderRequest> with_additions(OrderRequest order, const JsonValue& body
                                        const ValidationLimits& limits, bool is_at_counter) {
   OrderAdditions& additions = order.additions;
   auto answers = read_answers(body);
-  if (!answers) return tl::unexpected{std::move(answers.error())};
+  if (!answers) return std::unexpected{std::move(answers.error())};
   additions.answers.given = *std::move(answers);
   FormReader form{body, code::invalid_order};
   additions.extras = order_additions::extras_in(form, limits);
@@ -109,7 +109,7 @@ Validated<OrderRequest> with_additions(OrderRequest order, const JsonValue& body
                       phrase("can only be given for an order that is paid later"));
   if (pays_later && !is_at_counter) {
     auto contact = read_contact(body);
-    if (!contact) return tl::unexpected{std::move(contact.error())};
+    if (!contact) return std::unexpected{std::move(contact.error())};
     additions.contact = *std::move(contact);
     additions.contact.email.clear();
   }

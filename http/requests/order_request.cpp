@@ -9,15 +9,15 @@
 namespace usher::http {
 namespace {
 
-using OrderCheck = tl::expected<void, Complaint>;
+using OrderCheck = std::expected<void, Complaint>;
 
 constexpr std::size_t wanted_category_bytes_max = 1'000;
 
-tl::unexpected<Complaint> order_error(Phrase message, const char* field) {
-  return tl::unexpected{complaint_of(code::invalid_order, std::move(message), field)};
+std::unexpected<Complaint> order_error(Phrase message, const char* field) {
+  return std::unexpected{complaint_of(code::invalid_order, std::move(message), field)};
 }
 
-tl::unexpected<Complaint> wrong_order_size(const char* field) {
+std::unexpected<Complaint> wrong_order_size(const char* field) {
   return order_error(phrase("An order must have 1 to {0} tickets", Order::tickets_max), field);
 }
 
@@ -49,7 +49,7 @@ OrderCheck add_items(const JsonValue& list, std::vector<WantedItem>& items) {
   if (objects.size() > Order::tickets_max) return wrong_order_size("items");
   for (const auto& object : objects) {
     auto item = read_wish(object);
-    if (!item) return tl::unexpected{item.error()};
+    if (!item) return std::unexpected{item.error()};
     const auto ids = object.find("ticketIds");
     if (ids.has_value() == object.contains("quantity"))
       return order_error(phrase("Each item must have either quantity or ticketIds"), "items");
@@ -80,8 +80,8 @@ OrderCheck check_whole_order(const OrderRequest& order) {
 
 }  // namespace
 
-tl::expected<OrderRequest, Complaint> read_order_request(const JsonValue& body,
-                                                         std::optional<ShowId> default_show) {
+std::expected<OrderRequest, Complaint> read_order_request(const JsonValue& body,
+                                                          std::optional<ShowId> default_show) {
   OrderRequest order{default_show, {}};
   if (const auto show = body.find("showId")) {
     order.show = id_in_order<ShowId>(*show);
@@ -91,10 +91,10 @@ tl::expected<OrderRequest, Complaint> read_order_request(const JsonValue& body,
   if (const auto ids = body.find("ticketIds")) check = add_chosen(*ids, {}, order.items);
   if (const auto items = body.find("items"); items && check) check = add_items(*items, order.items);
   if (check) check = check_whole_order(order);
-  if (!check) return tl::unexpected{check.error()};
+  if (!check) return std::unexpected{check.error()};
   if (!body.contains("code")) return order;
   const auto typed = read_typed_code(body);
-  if (!typed) return tl::unexpected{typed.error().front()};
+  if (!typed) return std::unexpected{typed.error().front()};
   order.code = *typed;
   if (!order.code.empty()) order.show = order.show_id();
   return order;
@@ -123,7 +123,7 @@ std::vector<std::string> order_fingerprint(const OrderRequest& wanted) {
   return parts;
 }
 
-tl::expected<WantedItem, Complaint> read_wish(const JsonValue& body) {
+std::expected<WantedItem, Complaint> read_wish(const JsonValue& body) {
   if (!body.is_object())
     return order_error(phrase("Expected an object with category and quantity"), "items");
   WantedItem item;

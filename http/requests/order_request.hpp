@@ -13,10 +13,10 @@
 namespace usher::http {
 
 // {showId?, ticketIds?, items?: [{category, quantity, together?} | {ticketIds, category?}]}
-[[nodiscard]] tl::expected<OrderRequest, Complaint> read_order_request(
+[[nodiscard]] std::expected<OrderRequest, Complaint> read_order_request(
     const JsonValue& body, std::optional<ShowId> default_show = {});
 // {category?, quantity?}
-[[nodiscard]] tl::expected<WantedItem, Complaint> read_wish(const JsonValue& body);
+[[nodiscard]] std::expected<WantedItem, Complaint> read_wish(const JsonValue& body);
 // What makes two requests under one idempotency key the same.
 [[nodiscard]] std::vector<std::string> order_fingerprint(const OrderRequest& wanted);
 

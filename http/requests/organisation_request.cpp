@@ -9,7 +9,7 @@ namespace usher::http {
 Validated<std::string> read_name(const JsonValue& body, const std::string& field) {
   const Phrase subject = field == "label" ? phrase("The label") : phrase("The name");
   const auto refused = [&](const Phrase& cause) {
-    return tl::unexpected{Complaints{
+    return std::unexpected{Complaints{
         complaint_of(code::invalid_organisation, phrase("{0} {1}", subject, cause), field)}};
   };
   const auto given = body.as_text(field);
@@ -28,7 +28,7 @@ Validated<MemberRole> read_role(const JsonValue& body) {
   for (const MemberRole role : {MemberRole::owner, MemberRole::manager, MemberRole::editor,
                                 MemberRole::box_office, MemberRole::door})
     if (body.as_text("role") == name_of(role)) return role;
-  return tl::unexpected{Complaints{
+  return std::unexpected{Complaints{
       complaint_of(code::invalid_organisation,
                    phrase("The role must be owner, manager, editor, box_office or door"), "role")}};
 }

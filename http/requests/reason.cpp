@@ -21,9 +21,9 @@ std::string without_addresses(std::string text) {
 
 }  // namespace
 
-tl::expected<std::string, Complaint> read_reason(const std::string& given) {
+std::expected<std::string, Complaint> read_reason(const std::string& given) {
   if (given.size() > reason_bytes_max || !is_utf8(given) || without_blanks(given).empty())
-    return tl::unexpected{
+    return std::unexpected{
         complaint_of(code::reason_required,
                      phrase("Give a reason of at most {0} bytes", reason_bytes_max), "reason")};
   return without_addresses(single_line(without_blanks(given), reason_bytes_max));

@@ -2,8 +2,8 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "http/front/errors.hpp"
 
@@ -12,6 +12,6 @@ namespace usher::http {
 inline constexpr std::size_t reason_bytes_max = 1'000;
 
 // As one line, and without e-mail addresses, which must not outlive their accounts.
-[[nodiscard]] tl::expected<std::string, Complaint> read_reason(const std::string& given);
+[[nodiscard]] std::expected<std::string, Complaint> read_reason(const std::string& given);
 
 }  // namespace usher::http

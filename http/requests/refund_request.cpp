@@ -23,8 +23,8 @@ std::set<TicketId> refund_tickets(const JsonValue& list) {
   return tickets;
 }
 
-tl::unexpected<Complaint> refund_error(Phrase message, const char* field) {
-  return tl::unexpected{complaint_of(code::invalid_refund, std::move(message), field)};
+std::unexpected<Complaint> refund_error(Phrase message, const char* field) {
+  return std::unexpected{complaint_of(code::invalid_refund, std::move(message), field)};
 }
 
 bool has_only(const JsonValue& body, std::initializer_list<std::string_view> fields) {
@@ -34,7 +34,7 @@ bool has_only(const JsonValue& body, std::initializer_list<std::string_view> fie
 }
 
 // Empty if the body names none.
-tl::expected<std::vector<TicketId>, Complaint> named_tickets(const JsonValue& body) {
+std::expected<std::vector<TicketId>, Complaint> named_tickets(const JsonValue& body) {
   const auto list = body.find("ticketIds");
   if (!list) return {};
   const auto tickets = refund_tickets(*list);
@@ -44,8 +44,8 @@ tl::expected<std::vector<TicketId>, Complaint> named_tickets(const JsonValue& bo
   return std::vector<TicketId>{tickets.begin(), tickets.end()};
 }
 
-tl::expected<Money, Complaint> refund_amount(const JsonValue& field,
-                                             const ValidationLimits& limits) {
+std::expected<Money, Complaint> refund_amount(const JsonValue& field,
+                                              const ValidationLimits& limits) {
   const Money amount = parse_money(field.text, limits.currency).value_or(Money{});
   if (amount.minor > 0 && amount.minor % limits.price_minor_step == 0) return amount;
   return refund_error(phrase("Amount must be a positive multiple of {0}",
@@ -55,9 +55,9 @@ tl::expected<Money, Complaint> refund_amount(const JsonValue& field,
 
 }  // namespace
 
-tl::expected<RefundRequest, Complaint> read_refund_request(const JsonValue& body,
-                                                           bool relists_by_default,
-                                                           const ValidationLimits& limits) {
+std::expected<RefundRequest, Complaint> read_refund_request(const JsonValue& body,
+                                                            bool relists_by_default,
+                                                            const ValidationLimits& limits) {
   RefundRequest refund;
   refund.relist = relists_by_default;
   if (!has_only(body, {"ticketIds", "relist", "amount"}))
@@ -71,38 +71,38 @@ tl::expected<RefundRequest, Complaint> read_refund_request(const JsonValue& body
     refund.relist = relist->text == "true";
   }
   auto tickets = named_tickets(body);
-  if (!tickets) return tl::unexpected{tickets.error()};
+  if (!tickets) return std::unexpected{tickets.error()};
   refund.tickets = *std::move(tickets);
   if (const auto field = body.find("amount")) {
     const auto amount = refund_amount(*field, limits);
-    if (!amount) return tl::unexpected{amount.error()};
+    if (!amount) return std::unexpected{amount.error()};
     refund.amount = *amount;
     if (!relist && refund.tickets.empty()) refund.relist = false;
   }
   return refund;
 }
 
-tl::expected<RefundRequest, Complaint> read_void_request(const JsonValue& body) {
+std::expected<RefundRequest, Complaint> read_void_request(const JsonValue& body) {
   if (!has_only(body, {"ticketIds", "reason"}))
     return refund_error(
         phrase("The body must be an object with no fields other than ticketIds and reason"), "");
   auto tickets = named_tickets(body);
-  if (!tickets) return tl::unexpected{tickets.error()};
+  if (!tickets) return std::unexpected{tickets.error()};
   const auto given = body.find("reason");
   auto reason = read_reason(given && given->is_string() ? std::string{given->text} : "");
-  if (!reason) return tl::unexpected{reason.error()};
+  if (!reason) return std::unexpected{reason.error()};
   RefundRequest voiding;
   voiding.tickets = *std::move(tickets);
   voiding.void_reason = *std::move(reason);
   return voiding;
 }
 
-tl::expected<RefundRequest, Complaint> read_relist_request(const JsonValue& body) {
+std::expected<RefundRequest, Complaint> read_relist_request(const JsonValue& body) {
   if (!has_only(body, {"ticketIds"}))
     return refund_error(phrase("The body must be an object with no fields other than ticketIds"),
                         "");
   auto tickets = named_tickets(body);
-  if (!tickets) return tl::unexpected{tickets.error()};
+  if (!tickets) return std::unexpected{tickets.error()};
   RefundRequest relisting;
   relisting.tickets = *std::move(tickets);
   relisting.only_relists = true;

@@ -46,7 +46,7 @@ Validated<std::vector<std::string>> read_sites(const JsonValue& body) {
   const auto list = body.find("origins");
   const auto given = body.list_of("origins");
   if (!list || !list->is_array() || given.size() > Venue::sites_max)
-    return tl::unexpected{Complaints{complaint_of(
+    return std::unexpected{Complaints{complaint_of(
         code::invalid_site, phrase("Origins must be a list of at most {0} sites", Venue::sites_max),
         "origins")}};
   std::vector<std::string> sites;
@@ -61,7 +61,7 @@ Validated<std::vector<std::string>> read_sites(const JsonValue& body) {
     else if (!std::ranges::contains(sites, *origin))
       sites.push_back(*origin);
   }
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return sites;
 }
 

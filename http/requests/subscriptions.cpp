@@ -70,10 +70,10 @@ std::optional<std::vector<std::string>> texts_of(const JsonValue& body, const ch
 
 }  // namespace
 
-tl::expected<JsonValue, BodyError> as_object(const JsonValue& body) {
+std::expected<JsonValue, BodyError> as_object(const JsonValue& body) {
   if (body.is_object()) return body;
   // As {} it would mean something else than was asked for: a replay from the start.
-  return tl::unexpected{BodyError{
+  return std::unexpected{BodyError{
       400, complaint_of(code::malformed_json,
                         phrase("The body must be a JSON object whose numbers fit in 64 bits"))}};
 }
@@ -108,7 +108,7 @@ Validated<std::int64_t> read_number(const JsonValue& body, std::string_view name
   if (number && *number == std::trunc(*number) && *number >= static_cast<double>(min) &&
       *number <= static_cast<double>(max))
     return static_cast<std::int64_t>(*number);
-  return tl::unexpected{
+  return std::unexpected{
       Complaints{must_be_between(code::invalid_subscription, name, static_cast<std::uint64_t>(min),
                                  static_cast<std::uint64_t>(max), {})}};
 }
@@ -147,7 +147,7 @@ Validated<ServiceToken::Grant> read_grant(const JsonValue& body, TimeMs now) {
   auto expires = read_number(body, "expiresInMs", second, expires_in_ms_max, expires_in_ms);
   if (!expires) expires.error().front().code = code::invalid_grant;
   grant.expires_at = now + value_or_complaint(std::move(expires), complaints);
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return grant;
 }
 
@@ -192,7 +192,7 @@ Validated<Subscription::Definition> read_definition(const JsonValue& body,
   if (!behind.empty() && behind != "pass" && behind != "wait")
     complaints.push_back(complain(phrase("BehindLetters must be pass or wait"), "behindLetters"));
   definition.waits_behind_letters = behind == "wait";
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return definition;
 }
 
@@ -209,7 +209,7 @@ Validated<BeginAt> read_start(const JsonValue& body) {
   // A bare number proves nothing, and another node counts otherwise. But 0 is the beginning
   // everywhere, and what a poll of an empty feed says.
   if (!cursor || (!cursor->mark && cursor->seq > 0))
-    return tl::unexpected{Complaints{complain(
+    return std::unexpected{Complaints{complain(
         phrase("From must be start, now, or the id of an event of GET /api/events"), "from")}};
   begin.after = cursor->seq / 2;
   begin.is_second = cursor->seq % 2 == 1;
@@ -225,7 +225,7 @@ Validated<Delivery::Next> read_next(const JsonValue& body, const SubscriptionLim
   next.wait_ms =
       value_or_complaint(read_number(body, "waitMs", 0, limits.wait_ms_max, 0), complaints);
   next.members_max = limits.members_max;
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return next;
 }
 
@@ -238,7 +238,7 @@ Validated<std::vector<LeaseId>> read_leases(const JsonValue& body,
   if (texts && !texts->empty() && texts->size() <= limits.events_max &&
       leases.size() == texts->size())
     return leases;
-  return tl::unexpected{Complaints{
+  return std::unexpected{Complaints{
       complain(phrase("Leases must be 1 to {0} lease IDs from delivered events", limits.events_max),
                "leases")}};
 }
@@ -261,7 +261,7 @@ Validated<std::string> read_event_id(const JsonValue& body, std::size_t shards) 
         (text == name || is_mark(std::string_view{text}.substr(name.size()))))
       return text;
   }
-  return tl::unexpected{Complaints{complain(
+  return std::unexpected{Complaints{complain(
       phrase("Event must be an event ID, such as {0}", place_name(shards, 12, 345)), "event")}};
 }
 

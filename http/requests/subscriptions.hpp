@@ -18,7 +18,7 @@
 namespace usher::http {
 
 // The body, if it is an object.
-[[nodiscard]] tl::expected<JsonValue, BodyError> as_object(const JsonValue& body);
+[[nodiscard]] std::expected<JsonValue, BodyError> as_object(const JsonValue& body);
 
 // What a mistyped field was to narrow would be as wide as it can be: {"subject":["ticket:*"]} is no
 // reason to show everything, nor {"form":"now"} to begin anew.

@@ -63,7 +63,7 @@ bool is_card_number(std::string_view text) {
 }
 
 Validated<Credentials> credentials(std::string email, std::string password, Complaints complaints) {
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return Credentials{normal_form(email), account_name(email), former_account_name(email),
                      normal_form(password), std::move(password)};
 }
@@ -210,21 +210,21 @@ Validated<Offer> validate_offer(const JsonValue& body, const ValidationLimits& l
         code::title_too_long,
         phrase("Title must be at most {0} characters", limits.title_length_max), "title"));
   const auto price = checked_price(body, limits, rule, complaints);
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return Offer{std::move(title), *price};
 }
 
 Validated<Money> validate_price(const JsonValue& body, const ValidationLimits& limits) {
   Complaints complaints;
   const auto price = checked_price(body, limits, OfferRule::create, complaints);
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return *price;
 }
 
 Validated<TicketId> validate_order(const JsonValue& body) {
   const auto id = TicketId::parse(text_or_number(body, "ticketId"));
   if (!id)
-    return tl::unexpected{Complaints{
+    return std::unexpected{Complaints{
         complaint_of(code::ticket_id_required, phrase("TicketId must be provided"), "ticketId")}};
   return *id;
 }
@@ -254,7 +254,7 @@ Validated<PaymentRequest> validate_payment(const JsonValue& body, const Validati
   if (!order)
     complaints.push_back(
         complaint_of(code::order_id_required, phrase("OrderId must be provided"), "orderId"));
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return PaymentRequest{std::move(token), *order};
 }
 

@@ -2,9 +2,9 @@
 // rule, in the order of docs/reference/api.md.
 #pragma once
 
+#include <expected>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/ids.hpp"
@@ -31,7 +31,7 @@ struct ValidationLimits {
 };
 
 template <class T>
-using Validated = tl::expected<T, Complaints>;
+using Validated = std::expected<T, Complaints>;
 
 struct Credentials {
   std::string email;  // as typed, in normal form

@@ -14,7 +14,7 @@ namespace usher::http {
 Validated<char> read_separator(const Request& request) {
   const auto separator = request.query_param("separator").value_or("comma");
   if (separator == "comma" || separator == "semicolon") return separator == "comma" ? ',' : ';';
-  return tl::unexpected{Complaints{
+  return std::unexpected{Complaints{
       complaint_of(code::invalid_parameter, phrase("Separator must be comma or semicolon"))}};
 }
 
@@ -67,13 +67,13 @@ UserId downloading_user(const Principal& caller) {
 RouteTask<> refuse_download(Context& context, const Principal& caller) {
   const auto wait_s = context.allowances[Allowance::downloads].refuse(downloading_user(caller).text,
                                                                       context.steady_now());
-  if (wait_s) co_return tl::unexpected{too_many_requests(*wait_s)};
+  if (wait_s) co_return std::unexpected{too_many_requests(*wait_s)};
   co_return {};
 }
 
 Reply pdf_download(Context& context, const Principal& caller, Printout content, std::string name,
                    std::string title) {
-  if (!context.services.print) co_return problem(failed_with(Failure::unavailable).value());
+  if (!context.services.print) co_return problem(failed_with(Failure::unavailable).error());
   Response response;
   response.body = co_await context.services.print(downloading_user(caller), std::move(content));
   response.header("Content-Type", "application/pdf").header("Cache-Control", "private, no-store");

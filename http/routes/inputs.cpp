@@ -20,7 +20,7 @@ std::optional<Response> unless_token(Context& context, const Request& request) {
 
 std::optional<Response> unless_signing(Context& context, const Request&) {
   if (context.market.admission.keys().can_sign(context.market.now())) return std::nullopt;
-  return problem(failed_with(Failure::unavailable).value());
+  return problem(failed_with(Failure::unavailable).error());
 }
 
 template <Allowance Used>

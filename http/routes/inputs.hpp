@@ -16,7 +16,7 @@ extern const Guard can_issue_tickets;  // 503, before any money is taken
 
 // The body is parsed once, however often these are called. They differ only in the course's
 // profile, and only for a body that is not declared as JSON.
-using ParsedBody = tl::expected<JsonValue, BodyError>;
+using ParsedBody = std::expected<JsonValue, BodyError>;
 // Such a body counts as {}, as the course's clients expect.
 [[nodiscard]] ParsedBody json_body(const Context& context, const Request& request);
 // It is read as JSON.
@@ -29,9 +29,9 @@ using ParsedBody = tl::expected<JsonValue, BodyError>;
 
 // The path's :id. A malformed one gets 404.
 template <class AnId>
-[[nodiscard]] tl::expected<AnId, Response> path_id(const Context&, const Request& request) {
+[[nodiscard]] std::expected<AnId, Response> path_id(const Context&, const Request& request) {
   if (const auto id = AnId::parse(request.path_param("id"))) return *id;
-  return tl::unexpected{not_found()};
+  return std::unexpected{not_found()};
 }
 
 // If-Match and If-None-Match, for a route with Conditions::judged.

@@ -17,8 +17,9 @@
 namespace usher::http {
 namespace {
 
-tl::unexpected<Response> refuse(Phrase message, std::string field) {
-  return tl::unexpected{field_error(code::invalid_parameter, std::move(message), std::move(field))};
+std::unexpected<Response> refuse(Phrase message, std::string field) {
+  return std::unexpected{
+      field_error(code::invalid_parameter, std::move(message), std::move(field))};
 }
 
 std::optional<TicketSort> sort_named(std::string_view name) {
@@ -44,7 +45,7 @@ Validated<std::uint64_t> read_number(const Request& request, std::string_view na
   const auto* end = text->data() + text->size();
   const auto read = std::from_chars(text->data(), end, number);
   if (read.ec == std::errc{} && read.ptr == end && number >= min && number <= max) return number;
-  return tl::unexpected{Complaints{must_be_between(code::invalid_parameter, name, min, max, {})}};
+  return std::unexpected{Complaints{must_be_between(code::invalid_parameter, name, min, max, {})}};
 }
 
 ListScope scope_of(History history, const Request& request, std::string_view path,
@@ -110,21 +111,21 @@ bool is_bare_row_key(std::string_view cursor) {
 
 }  // namespace
 
-tl::expected<PageRequest, Response> read_page(const Request& request, const PageLimits& limits,
-                                              const ListScope& scope) {
+std::expected<PageRequest, Response> read_page(const Request& request, const PageLimits& limits,
+                                               const ListScope& scope) {
   PageRequest page;
   page.client = client_key(request.client);
   const auto after = request.query_param("after");
   const bool is_paged = after || request.query_param("limit");
   const auto rows = read_number(request, "limit", 1, limits.rows_max,
                                 is_paged ? limits.rows_default : limits.unpaged_rows_max);
-  if (!rows) return tl::unexpected{problem(rows.error())};
+  if (!rows) return std::unexpected{problem(rows.error())};
   page.limit = static_cast<std::size_t>(*rows);
   if (!after) return page;
   const bool fits = !after->empty() && after->size() <= limits.cursor_bytes_max &&
                     std::all_of(after->begin(), after->end(), is_visible);
   if (fits && is_bare_row_key(*after)) {
-    if (scope.history != 0) return tl::unexpected{history_gone()};
+    if (scope.history != 0) return std::unexpected{history_gone()};
     page.after = std::string{*after};
     return page;
   }
@@ -132,17 +133,17 @@ tl::expected<PageRequest, Response> read_page(const Request& request, const Page
   const auto place = dot == std::string::npos ? std::string_view{} : after->substr(dot + 1);
   const std::string cursor = cursor_in(scope, place);
   if (!fits || !after->starts_with(cursor.substr(0, cursor.find_first_of("-."))))
-    return tl::unexpected{unknown_cursor()};
-  if (cursor != *after) return tl::unexpected{history_gone()};
+    return std::unexpected{unknown_cursor()};
+  if (cursor != *after) return std::unexpected{history_gone()};
   page.after = std::string{place};
   return page;
 }
 
-tl::expected<TicketSearch, Response> read_search(const Request& request, const PageLimits& limits,
-                                                 const ListScope& scope) {
+std::expected<TicketSearch, Response> read_search(const Request& request, const PageLimits& limits,
+                                                  const ListScope& scope) {
   TicketSearch search;
   auto page = read_page(request, limits, scope);
-  if (!page) return tl::unexpected{page.error()};
+  if (!page) return std::unexpected{page.error()};
   search.page = std::move(*page);
   const auto sort = sort_named(request.query_param("sort").value_or("created"));
   if (!sort) return refuse(phrase("Sort must be one of created, -created, price, -price"), "sort");
@@ -156,11 +157,11 @@ tl::expected<TicketSearch, Response> read_search(const Request& request, const P
 
 Validated<HistoryPage> read_history_page(const Request& request, const PageLimits& limits) {
   const auto rows = read_number(request, "limit", 1, limits.rows_max, limits.rows_default);
-  if (!rows) return tl::unexpected{rows.error()};
+  if (!rows) return std::unexpected{rows.error()};
   HistoryPage page{0, static_cast<std::size_t>(*rows)};
   if (!request.query_param("after")) return page;
   const auto after = read_number(request, "after", 0, json_integer_max, 0);
-  if (!after) return tl::unexpected{after.error()};
+  if (!after) return std::unexpected{after.error()};
   page.after = *after + 1;  // outside, the first version is 0
   return page;
 }

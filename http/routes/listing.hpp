@@ -29,13 +29,13 @@ struct ListScope {
 [[nodiscard]] std::string cursor_in(const ListScope& scope, std::string_view place);
 
 // ?limit= and ?after=. With neither of them: as many rows as an unpaged list may have.
-[[nodiscard]] tl::expected<PageRequest, Response> read_page(const Request& request,
-                                                            const PageLimits& limits,
-                                                            const ListScope& scope);
+[[nodiscard]] std::expected<PageRequest, Response> read_page(const Request& request,
+                                                             const PageLimits& limits,
+                                                             const ListScope& scope);
 // The same with ?q= and ?sort=.
-[[nodiscard]] tl::expected<TicketSearch, Response> read_search(const Request& request,
-                                                               const PageLimits& limits,
-                                                               const ListScope& scope);
+[[nodiscard]] std::expected<TicketSearch, Response> read_search(const Request& request,
+                                                                const PageLimits& limits,
+                                                                const ListScope& scope);
 
 // One complaint for each parameter of the query that is not among these, or stands there again:
 // what a client has asked for is never ignored. Names that begin with "_" are for caches on the

@@ -268,8 +268,8 @@ RouteTask<std::string> page_state(Context& context, const Request& request,
   co_return escaped_for_script(state);
 }
 
-tl::expected<std::shared_ptr<const StaticFiles>, std::string> load_page(const std::string& folder,
-                                                                        bool card_form) {
+std::expected<std::shared_ptr<const StaticFiles>, std::string> load_page(const std::string& folder,
+                                                                         bool card_form) {
   if (folder.empty() || !std::filesystem::exists(std::filesystem::path{folder} / "index.html"))
     return nullptr;
   StaticFileOptions options;

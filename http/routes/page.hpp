@@ -1,9 +1,9 @@
 // The web page in front of the API: files from a folder, index.html with its first state.
 #pragma once
 
+#include <expected>
 #include <memory>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "http/front/message.hpp"
@@ -18,7 +18,7 @@ struct PageShow;
 
 // Reads the page into memory. Null: an empty folder name, or a folder without a page. The error: a
 // folder whose files can't be served. `card_form`: the page shows Stripe's.
-[[nodiscard]] tl::expected<std::shared_ptr<const StaticFiles>, std::string> load_page(
+[[nodiscard]] std::expected<std::shared_ptr<const StaticFiles>, std::string> load_page(
     const std::string& folder, bool card_form);
 
 // For Router::otherwise. Without `files` it says how to get the page.

@@ -9,7 +9,7 @@ Paged::Result read_paging(const Paged& list, const Request& request, std::string
                           ListScope scope, PageLimits limits) {
   if (list.has_large_rows) limits.unpaged_rows_max = limits.rows_max;
   auto wanted = read_page(request, limits, scope);
-  if (!wanted) return tl::unexpected{std::move(wanted.error())};
+  if (!wanted) return std::unexpected{std::move(wanted.error())};
   wanted->may_be_partial = list.may_be_partial && prefers_partial(request);
   return Paging{std::string{path}, std::move(scope), limits, *std::move(wanted)};
 }

@@ -47,7 +47,7 @@ struct Paged {
   bool may_be_partial = false;         // see partial_lists.hpp
   std::string_view cursor_scope = {};  // of a list without an owner; empty: its path
 
-  using Result = tl::expected<Paging, Response>;
+  using Result = std::expected<Paging, Response>;
   Result operator()(const Context& context, const Request& request) const;
   Result operator()(const Context& context, const Request& request, const UserId& owner) const {
     return at(request.pattern, context, request, owner.text);
@@ -81,7 +81,7 @@ RouteTask<T> page_from(Task<T> list) {
   auto page = co_await attempt(std::move(list));
   if (page) co_return *std::move(page);
   const bool is_rejected = std::holds_alternative<Rejection>(page.error().why);
-  co_return tl::unexpected{is_rejected ? unknown_cursor() : problem(page.error())};
+  co_return std::unexpected{is_rejected ? unknown_cursor() : problem(page.error())};
 }
 
 }  // namespace usher::http

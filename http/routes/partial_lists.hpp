@@ -11,7 +11,7 @@ namespace usher::http {
 // An input (route.hpp) that gives PageRequest::may_be_partial, for a list that does not use Paged.
 struct PartialAllowed {
   static constexpr bool may_be_partial = true;
-  tl::expected<bool, Response> operator()(const Context&, const Request& request) const {
+  std::expected<bool, Response> operator()(const Context&, const Request& request) const {
     return prefers_partial(request);
   }
 };

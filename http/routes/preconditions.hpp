@@ -2,8 +2,8 @@
 #pragma once
 
 #include <algorithm>
+#include <expected>
 #include <optional>
-#include <tl/expected.hpp>
 
 #include "http/routes/context.hpp"
 #include "http/views/conditional.hpp"
@@ -40,13 +40,13 @@ RouteTask<std::optional<Version>> version_to_write(Context& context, Service& se
   bool is_stale = conditions.if_match && !holds(*conditions.if_match);
   if (holds(conditions.unmarked)) {
     const auto is_ambiguous = co_await may_be_reused<A>(service, id, seen.version);
-    if (is_ambiguous) co_return tl::unexpected{ambiguous_version(seen.version)};
+    if (is_ambiguous) co_return std::unexpected{ambiguous_version(seen.version)};
     is_stale = false;
   }
   if (is_stale)
-    co_return tl::unexpected{problem(Refusal{Rejection::stale_version, seen.version, {}})};
+    co_return std::unexpected{problem(Refusal{Rejection::stale_version, seen.version, {}})};
   if (conditions.if_absent || holds(conditions.if_none_match))
-    co_return tl::unexpected{exists_already(seen.version)};
+    co_return std::unexpected{exists_already(seen.version)};
   co_return seen.version;
 }
 

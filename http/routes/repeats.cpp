@@ -86,11 +86,11 @@ std::string body_hash(const Context& context, const Request& request) {
 }
 
 // nullopt without a key.
-tl::expected<std::optional<KeyedRequest>, Response> keyed_request(const Context& context,
-                                                                  const Request& request) {
+std::expected<std::optional<KeyedRequest>, Response> keyed_request(const Context& context,
+                                                                   const Request& request) {
   auto key = key_where(context.options.keys_on_every_write, request,
                        context.options.idempotency_key_length_max);
-  if (!key) return tl::unexpected{problem(Complaints{key.error()})};
+  if (!key) return std::unexpected{problem(Complaints{key.error()})};
   if (!*key) return std::nullopt;
   Parts parts{body_hash(context, request)};
   for (const auto* pairs : {&request.path_params, &request.query})
@@ -123,23 +123,23 @@ RouteTask<> refuse_conditions(Context& context, const RouteEntry& entry, const R
                                                          "If-Unmodified-Since"};
   for (const std::string_view name : names)
     if (request.headers.find(name) && !(names_resource && name == "If-Match"))
-      co_return tl::unexpected{error_response(
+      co_return std::unexpected{error_response(
           400, code::invalid_precondition, phrase("{0} is not supported for this request", name))};
   const auto tags = request.headers.joined("If-Match");
   if (!tags || trimmed(*tags) == "*") co_return {};
   if (!is_etag_list(*tags))
-    co_return tl::unexpected{error_response(400, code::invalid_precondition,
-                                            phrase("If-Match must be * or a list of ETags"))};
+    co_return std::unexpected{error_response(400, code::invalid_precondition,
+                                             phrase("If-Match must be * or a list of ETags"))};
   if (entry.read && *entry.read) {
     Request get = request;
     get.method = "GET";
     Response current = co_await response_of((*entry.read)(context, get));
     if (current.status != 200 && current.status != 404)
-      co_return tl::unexpected{std::move(current)};
+      co_return std::unexpected{std::move(current)};
     const std::string tag{current.headers.find("ETag").value_or(content_etag(current.body))};
     if (current.status == 200 && names_etag(*tags, etag_in(context.history(), tag))) co_return {};
   }
-  co_return tl::unexpected{
+  co_return std::unexpected{
       error_response(412, code::stale_version, phrase("If-Match does not name the current ETag"))};
 }
 
@@ -163,7 +163,7 @@ Reply serve_keyed(Context& context, const RouteEntry& entry, const Request& requ
   const auto done = co_await attempt(context.market.request_keys.get(id, context.deadline()));
   if (!done && !is(done.error(), Rejection::not_found)) co_return problem(done.error());
   if (done && done->state->fingerprint != keyed->fingerprint)
-    co_return problem(rejected_as(Rejection::key_reused).value());
+    co_return problem(rejected_as(Rejection::key_reused).error());
   auto answering = done ? replay(context, entry, request, status_in(done->state->id))
                         : serve_new(context, entry, request);
   Response response = co_await response_of(std::move(answering));
@@ -193,7 +193,7 @@ RouteTask<WriteAttempt> attempt_of(Context& context, const Request& request) {
   if (!keyed) {
     if (RAND_priv_bytes(reinterpret_cast<unsigned char*>(drawn.secret.data()),
                         repeats::secret_bytes) != 1)
-      co_return tl::unexpected{internal_error()};
+      co_return std::unexpected{internal_error()};
     co_return drawn;
   }
   // With the fingerprint in the id, a key that was only tried can be used for another request.

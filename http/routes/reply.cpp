@@ -48,7 +48,7 @@ using task_detail::OwnedStep;
 using task_detail::Step;
 using task_detail::StepWithResult;
 
-Response either_of(tl::expected<Response, Response>&& result) {
+Response either_of(std::expected<Response, Response>&& result) {
   return std::move(result ? *result : result.error());
 }
 
@@ -87,7 +87,7 @@ class RouteChain final : public Chain {
     if (!route_) return;
     asio::post(home_, [route = std::move(route_), connection = std::move(connection_)]() mutable {
       route.reset();
-      connection->answer(problem(failed_with(Failure::unknown).value()));
+      connection->answer(problem(failed_with(Failure::unknown).error()));
     });
   }
 
@@ -155,9 +155,9 @@ class HandlerCall final : public StepWithResult<Response, Response> {
         if (error) std::rethrow_exception(error);
         result.emplace(std::move(response));
       } catch (const GivenUp&) {
-        result.emplace(tl::unexpect, given_up());
+        result.emplace(std::unexpect, given_up());
       } catch (...) {
-        result.emplace(tl::unexpect, TaskErrors<Response>::from_exception());
+        result.emplace(std::unexpect, TaskErrors<Response>::from_exception());
       }
       set_current_trace(no_trace);  // the handler has left the chain's trace set
       route.resume(chain, parent);

@@ -12,9 +12,9 @@ Reply reply_with(Response response) { co_return response; }
 
 }  // namespace
 
-tl::expected<void, Response> route_detail::refuse_unknown(const KnownInput& known,
-                                                          const Context& context,
-                                                          const Request& request) {
+std::expected<void, Response> route_detail::refuse_unknown(const KnownInput& known,
+                                                           const Context& context,
+                                                           const Request& request) {
   // The course's contract ignores other fields and parameters.
   if (context.options.pages.any_parameters || (request.query.empty() && request.body.empty()))
     return {};
@@ -23,7 +23,7 @@ tl::expected<void, Response> route_detail::refuse_unknown(const KnownInput& know
                             has_operator_token(context.options.auth, request);
   auto complaints = known.complaints_about(request, context.options.body, takes_reason);
   if (complaints.empty()) return {};
-  return tl::unexpected{problem(std::move(complaints))};
+  return std::unexpected{problem(std::move(complaints))};
 }
 
 Reply Route::operator()(Context& context, const Request& request) const {

@@ -3,7 +3,7 @@
 //   Reply list_orders(Context&, const Request&, const Session& session, const Paging& paging);
 //   routes.on("GET", "/api/orders", {list_orders, signed_in, Paged{}});
 //
-// An input is a function of the context and the request that gives a task or a tl::expected. The
+// An input is a function of the context and the request that gives a task or a std::expected. The
 // inputs are read in their order, so the first one that fails decides the response. Their values
 // become the handler's arguments. inputs.hpp, sessions.hpp and paging.hpp have the common ones.
 // After them, a field or parameter that the API does not describe is refused.
@@ -29,9 +29,9 @@ struct Guard {
 
 namespace route_detail {
 
-[[nodiscard]] tl::expected<void, Response> refuse_unknown(const KnownInput& known,
-                                                          const Context& context,
-                                                          const Request& request);
+[[nodiscard]] std::expected<void, Response> refuse_unknown(const KnownInput& known,
+                                                           const Context& context,
+                                                           const Request& request);
 
 // An input may also take the value of the first one, as a list takes its owner.
 template <class Input, class First>

@@ -39,7 +39,7 @@ Task<std::uint64_t> look_up_version(Invocation call, Session session, DurationMs
     // The address has a new user, and closing the old account ended its sessions.
     if (account && account->state->was_closed) version = account->state->session_version;
     if (!account && !is(account.error(), Rejection::not_found))
-      co_return tl::unexpected{account.error()};
+      co_return std::unexpected{account.error()};
   }
   co_return version;
 }
@@ -66,7 +66,7 @@ Task<> sign_out_of_account(Invocation call, std::shared_ptr<SessionVersions> ver
       versions->learn(session.user, account->state->session_version, began);
       co_return {};
     }
-    if (!is(account.error(), Rejection::not_found)) co_return tl::unexpected{account.error()};
+    if (!is(account.error(), Rejection::not_found)) co_return std::unexpected{account.error()};
   }
   co_return {};
 }
@@ -87,12 +87,12 @@ Task<SignedId> guest_link(Context& context, const Request& request) {
   return read_guest_token(context.call_by({}), std::string{bearer_token(request).value()});
 }
 
-tl::expected<Session, Response> session_of_link(const SignedId& link, const Order::State& state) {
+std::expected<Session, Response> session_of_link(const SignedId& link, const Order::State& state) {
   // An order that a restore has lost does not know its link, and has no tickets to protect.
   if (!state.is_lost && (!state.guest || state.guest->link_at != link.epoch))
-    return tl::unexpected{not_authorized()};
+    return std::unexpected{not_authorized()};
   if (state.buyer != guest_of(link.id))
-    return tl::unexpected{
+    return std::unexpected{
         error_response(401, code::order_has_account,
                        phrase("This order was added to an account. Sign in to see it"))};
   return Session{state.buyer, std::nullopt, std::nullopt};
@@ -132,7 +132,7 @@ std::optional<UserId> visitor_with(const Context& context, std::string_view toke
 
 RouteTask<Session> visitor_session(Context& context, const Request& request) {
   const auto user = visitor_with(context, bearer_token(request).value());
-  if (!user) co_return tl::unexpected{not_authorized()};
+  if (!user) co_return std::unexpected{not_authorized()};
   co_return Session{*user, std::nullopt, std::nullopt};
 }
 
@@ -167,7 +167,7 @@ Task<std::optional<Session>> current_session(Context& context, const Request& re
 
 RouteTask<Session> signed_in(Context& context, const Request& request) {
   auto session = co_await current_session(context, request);
-  if (!session) co_return tl::unexpected{not_authorized()};
+  if (!session) co_return std::unexpected{not_authorized()};
   co_return *std::move(session);
 }
 

@@ -142,7 +142,7 @@ RouteTask<std::string> charge_caller(Context& context, const Request& request, A
     key = own.value_or("");
     if (!key.empty()) wait_s = limiter.refuse(key, now);
   }
-  if (wait_s) co_return tl::unexpected{too_many_requests(*wait_s)};
+  if (wait_s) co_return std::unexpected{too_many_requests(*wait_s)};
   co_return key;
 }
 
@@ -153,7 +153,7 @@ RouteTask<> charge_unapproved(Context& context, const Request& request, UserId s
   const auto approved = co_await attempt(require_approval(context.call_by({}), seller, {}));
   if (approved) co_return {};
   if (is_venue || !is(approved.error(), Rejection::seller_not_approved))
-    co_return tl::unexpected{problem(approved.error())};
+    co_return std::unexpected{problem(approved.error())};
   const auto standing = co_await standing_of(context, request, seller);
   const std::string& caller = standing.pool.text.empty() ? request.client : standing.pool.text;
   const auto wait_s =
@@ -167,7 +167,7 @@ RouteTask<> charge_unapproved(Context& context, const Request& request, UserId s
           : phrase("Until the shop has approved your organisation, you can invite only a few "
                    "people a day"));
   refusal.header("Retry-After", std::to_string(*wait_s));
-  co_return tl::unexpected{std::move(refusal)};
+  co_return std::unexpected{std::move(refusal)};
 }
 
 }  // namespace usher::http

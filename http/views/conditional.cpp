@@ -75,10 +75,10 @@ std::string etag_in(History history, std::string_view etag) {
 std::string list_etag(const Page<TicketRow>& page) { return rows_hash(page); }
 std::string list_etag(const Page<OrderRow>& page) { return "W/" + rows_hash(page); }
 
-tl::expected<WriteConditions, Complaint> conditions_of(const Request& request, History history) {
+std::expected<WriteConditions, Complaint> conditions_of(const Request& request, History history) {
   WriteConditions conditions;
   const auto complain = [](Phrase message) {
-    return tl::unexpected{complaint_of(code::invalid_precondition, std::move(message))};
+    return std::unexpected{complaint_of(code::invalid_precondition, std::move(message))};
   };
   if (request.headers.find("If-Unmodified-Since"))
     return complain(phrase("If-Unmodified-Since is not supported here: use If-Match"));

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "actors/market/domain/sales/order.hpp"
@@ -48,7 +48,7 @@ struct WriteConditions {
 };
 // A complaint about a header that is there but names nothing, and about dates: nothing here has
 // one, and a condition that is not looked at would be a write that nobody wanted.
-[[nodiscard]] tl::expected<WriteConditions, Complaint> conditions_of(const Request& request,
-                                                                     History history = 0);
+[[nodiscard]] std::expected<WriteConditions, Complaint> conditions_of(const Request& request,
+                                                                      History history = 0);
 
 }  // namespace usher::http

@@ -6,8 +6,8 @@
 
 namespace usher {
 
-tl::expected<void, StorageError> begin_after_restore(Journal& journal, Epoch first) {
-  if (!journal.holds_all()) return tl::unexpected(StorageError::not_held);
+std::expected<void, StorageError> begin_after_restore(Journal& journal, Epoch first) {
+  if (!journal.holds_all()) return std::unexpected(StorageError::not_held);
   std::vector<LogPlace> ends, begun;
   for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
     const LogPlace end = journal.log_end(shard);
@@ -23,17 +23,17 @@ tl::expected<void, StorageError> begin_after_restore(Journal& journal, Epoch fir
   return {};
 }
 
-tl::expected<void, std::string> begin_after_restore(Store& store) {
+std::expected<void, std::string> begin_after_restore(Store& store) {
   const auto shards = Journal::stored_shard_count(store);
-  if (!shards) return tl::unexpected(shards.error());
+  if (!shards) return std::unexpected(shards.error());
   if (!*shards) return {};  // nothing was ever written
   JournalOptions options;
   options.shard_count = **shards;
   options.version_cache_entries = 0;
   options.clock_us = [] { return CommitStamp{0}; };
   const auto journal = Journal::open(store, options);
-  if (!journal) return tl::unexpected(journal.error());
-  if (!begin_after_restore(**journal)) return tl::unexpected<std::string>("a write failed");
+  if (!journal) return std::unexpected(journal.error());
+  if (!begin_after_restore(**journal)) return std::unexpected<std::string>("a write failed");
   return {};
 }
 

@@ -3,8 +3,8 @@
 // nodes, and into further backups.
 #pragma once
 
+#include <expected>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "persistence/journal.hpp"
 
@@ -21,9 +21,9 @@ inline constexpr Epoch epochs_after_loss = Epoch{1} << 33;
 
 // All shards go on in such epochs. What waits for other nodes to agree counts from now on, as for
 // who is alone. A second call changes nothing. Nobody else uses the journal.
-[[nodiscard]] tl::expected<void, StorageError> begin_after_restore(
+[[nodiscard]] std::expected<void, StorageError> begin_after_restore(
     Journal& journal, Epoch first = epochs_after_restore);
 // The same of a store, whatever application's it is.
-[[nodiscard]] tl::expected<void, std::string> begin_after_restore(Store& store);
+[[nodiscard]] std::expected<void, std::string> begin_after_restore(Store& store);
 
 }  // namespace usher

@@ -33,14 +33,14 @@ bool put_records(ShardNumber shard, const keys::ShardTail& from,
   return true;
 }
 
-tl::expected<bool, StorageError> has_records_ahead(const Store& store, ShardNumber shard,
-                                                   Offset end) {
+std::expected<bool, StorageError> has_records_ahead(const Store& store, ShardNumber shard,
+                                                    Offset end) {
   const auto part = copied_part(store, shard);
   const auto promise = store.get(Family::meta, keys::promise(shard));
-  if (!part || !promise) return tl::unexpected(part ? promise.error() : part.error());
+  if (!part || !promise) return std::unexpected(part ? promise.error() : part.error());
   if (part->next > end) return true;
   if (!*promise) return false;  // it was always alone, and there nothing waits
-  return store.get(Family::journal, keys::journal(shard, end)).map([](const auto& record) {
+  return store.get(Family::journal, keys::journal(shard, end)).transform([](const auto& record) {
     return record.has_value();
   });
 }
@@ -54,27 +54,27 @@ keys::ShardTail end_of_part(const keys::ShardTail& from, std::span<const std::st
   return end;
 }
 
-tl::expected<CopiedPart, StorageError> copied_part(const Store& store, ShardNumber shard) {
+std::expected<CopiedPart, StorageError> copied_part(const Store& store, ShardNumber shard) {
   const std::string key = keys::copied_part(shard);
   const auto stored = store.get(Family::meta, key);
-  if (!stored) return tl::unexpected(stored.error());
+  if (!stored) return std::unexpected(stored.error());
   if (!*stored) return CopiedPart{};
   const auto part = keys::read_copied_part(key, **stored);
-  if (!part) return tl::unexpected(StorageError::corrupt);
+  if (!part) return std::unexpected(StorageError::corrupt);
   return *part;
 }
 
-tl::expected<std::vector<ShardNumber>, StorageError> half_copied(const Store& store) {
+std::expected<std::vector<ShardNumber>, StorageError> half_copied(const Store& store) {
   const auto held = shards_held_by(store);
-  if (!held) return tl::unexpected(held.error());
+  if (!held) return std::unexpected(held.error());
   std::vector<ShardNumber> shards;
   for (const ShardNumber shard : *held) {
     const auto stored = store.get(Family::meta, keys::tail(shard));
-    if (!stored) return tl::unexpected(stored.error());
+    if (!stored) return std::unexpected(stored.error());
     const auto tail = *stored ? keys::read_tail_value(**stored) : keys::ShardTail{};
-    if (!tail) return tl::unexpected(StorageError::corrupt);
+    if (!tail) return std::unexpected(StorageError::corrupt);
     const auto is_ahead = has_records_ahead(store, shard, tail->next);
-    if (!is_ahead) return tl::unexpected(is_ahead.error());
+    if (!is_ahead) return std::unexpected(is_ahead.error());
     if (*is_ahead) shards.push_back(shard);
   }
   return shards;

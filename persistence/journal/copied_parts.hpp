@@ -8,10 +8,10 @@
 // harm, as it is what the shard's next entries write again.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <span>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "persistence/journal.hpp"
@@ -39,14 +39,14 @@ namespace usher {
 
 // The shards that have records of others behind their end: parts of a copy, or of an entry that
 // waits again as a flush had cut it. A node that runs gets the rest.
-[[nodiscard]] tl::expected<std::vector<ShardNumber>, StorageError> half_copied(const Store& store);
+[[nodiscard]] std::expected<std::vector<ShardNumber>, StorageError> half_copied(const Store& store);
 // Adds what takes away the records from `end` on, and the note of them; not what was derived.
 // False: they can't be read.
 [[nodiscard]] bool erase_parts(const Store& store, ShardNumber shard, Offset end,
                                WriteBatch& batch);
 
 // How far there are parts; zeros: nothing ever came.
-[[nodiscard]] tl::expected<CopiedPart, StorageError> copied_part(const Store& store,
-                                                                 ShardNumber shard);
+[[nodiscard]] std::expected<CopiedPart, StorageError> copied_part(const Store& store,
+                                                                  ShardNumber shard);
 
 }  // namespace usher

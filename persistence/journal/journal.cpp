@@ -58,15 +58,15 @@ Journal::Journal(Store& store, JournalOptions options)
 
 Journal::~Journal() = default;
 
-std::vector<tl::expected<Appended, StorageError>> Journal::write(std::span<const Append> appends) {
+std::vector<std::expected<Appended, StorageError>> Journal::write(std::span<const Append> appends) {
   Turn turn = prepare(appends);
   if (!log(turn)) return give_up(std::move(turn));
   return apply(std::move(turn));
 }
 
-std::vector<tl::expected<Appended, StorageError>> Journal::give_up(Turn&& turn) {
+std::vector<std::expected<Appended, StorageError>> Journal::give_up(Turn&& turn) {
   for (auto& outcome : turn.outcomes_)
-    if (outcome) outcome = tl::unexpected(StorageError::unavailable);
+    if (outcome) outcome = std::unexpected(StorageError::unavailable);
   return std::move(turn.outcomes_);
 }
 
@@ -82,7 +82,7 @@ void Journal::observe_stamp(CommitStamp stamp) const {
 Journal::Turn Journal::prepare(std::span<const Append> appends) {
   Turn turn;
   auto& results = turn.outcomes_;
-  results.assign(appends.size(), tl::unexpected(StorageError::unavailable));
+  results.assign(appends.size(), std::unexpected(StorageError::unavailable));
   turn.entry_of_.assign(appends.size(), Turn::no_entry);
   if (failed_) return turn;
 
@@ -92,7 +92,7 @@ Journal::Turn Journal::prepare(std::span<const Append> appends) {
   std::size_t puts = 0;
   for (std::size_t i = 0; i < appends.size(); ++i) {
     if (const Refusal refusal = check(appends[i])) {
-      results[i] = tl::unexpected(*refusal);
+      results[i] = std::unexpected(*refusal);
     } else {
       accepted.push_back(i);
       puts += count_puts(appends[i]);
@@ -177,8 +177,8 @@ void Journal::check_turn(const Turn& turn) const {
   }
 }
 
-tl::expected<void, StorageError> Journal::log(Turn& turn) {
-  if (failed_) return tl::unexpected(StorageError::unavailable);
+std::expected<void, StorageError> Journal::log(Turn& turn) {
+  if (failed_) return std::unexpected(StorageError::unavailable);
   if (turn.entries_.empty()) return {};
   INVARIANT(!anything_waits());
   check_turn(turn);
@@ -190,13 +190,13 @@ tl::expected<void, StorageError> Journal::log(Turn& turn) {
   if (!logged) {
     failed_ = true;
     versions_->clear();
-    return tl::unexpected(StorageError::unavailable);
+    return std::unexpected(StorageError::unavailable);
   }
   turn.number_ = *logged;
   return {};
 }
 
-std::vector<tl::expected<Appended, StorageError>> Journal::apply(Turn&& turn) {
+std::vector<std::expected<Appended, StorageError>> Journal::apply(Turn&& turn) {
   if (turn.entries_.empty()) return std::move(turn.outcomes_);
   INVARIANT(turn.number_ != 0);
   store_promises();
@@ -250,15 +250,15 @@ Journal::Refusal Journal::check_streams(const Append& append) {
 // Asks the store only about streams that weren't written lately, and never walks: a snapshot is of
 // the newest version; and versions are dense, so the expected one is current exactly when it exists
 // and the next one doesn't.
-tl::expected<bool, StorageError> Journal::is_current(const StreamAppend& stream,
-                                                     const StreamPlace& place) const {
+std::expected<bool, StorageError> Journal::is_current(const StreamAppend& stream,
+                                                      const StreamPlace& place) const {
   if (anything_waits())
     if (const auto version = waiting_version(place.shard, stream.stream))
       return *version == stream.expected;
   if (versions_->find(place.id) == stream.expected) return true;
   if (stream.expected > 0) {
     const auto snapshot = read_snapshot(place.shard, stream.stream);
-    if (!snapshot) return tl::unexpected(snapshot.error());
+    if (!snapshot) return std::unexpected(snapshot.error());
     if (*snapshot) return (*snapshot)->version == stream.expected;
   }
   const std::string prefix = keys::stream_prefix(place.shard, stream.stream);
@@ -266,11 +266,11 @@ tl::expected<bool, StorageError> Journal::is_current(const StreamAppend& stream,
     return store_.get(Family::streams, keys::with_version(prefix, version));
   };
   const auto next = exists(stream.expected + 1);
-  if (!next) return tl::unexpected(next.error());
+  if (!next) return std::unexpected(next.error());
   if (*next) return false;
   if (stream.expected == 0) return true;
   const auto current = exists(stream.expected);
-  if (!current) return tl::unexpected(current.error());
+  if (!current) return std::unexpected(current.error());
   return current->has_value();
 }
 
@@ -326,16 +326,16 @@ void Journal::put_derived(ShardNumber shard, std::span<const ReminderChange> rem
   }
 }
 
-tl::expected<Epoch, StorageError> Journal::begin_epoch(ShardNumber shard) {
+std::expected<Epoch, StorageError> Journal::begin_epoch(ShardNumber shard) {
   const auto epochs = begin_epochs({&shard, 1});
-  if (!epochs) return tl::unexpected(epochs.error());
+  if (!epochs) return std::unexpected(epochs.error());
   return epochs->front();
 }
 
-tl::expected<std::vector<Epoch>, StorageError> Journal::begin_epochs(
+std::expected<std::vector<Epoch>, StorageError> Journal::begin_epochs(
     std::span<const ShardNumber> shards) {
   for (const ShardNumber shard : shards)
-    if (!holds(shard)) return tl::unexpected(StorageError::stale_epoch);
+    if (!holds(shard)) return std::unexpected(StorageError::stale_epoch);
   std::map<ShardNumber, LogPlace> ends;
   std::vector<LogPlace> begun;
   std::vector<Epoch> epochs;
@@ -345,7 +345,7 @@ tl::expected<std::vector<Epoch>, StorageError> Journal::begin_epochs(
     epochs.push_back(end.term);
   }
   Turn turn = prepare_epochs(begun);
-  if (const auto logged = log(turn); !logged) return tl::unexpected(logged.error());
+  if (const auto logged = log(turn); !logged) return std::unexpected(logged.error());
   apply(std::move(turn));
   return epochs;
 }

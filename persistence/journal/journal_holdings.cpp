@@ -34,18 +34,18 @@ bool Journal::is_purging(ShardNumber shard) const {
 
 // Logging the pending entries again lets the redo mark move together with the batch, so recovery
 // never replays an earlier record on top of it.
-tl::expected<void, StorageError> Journal::write_before_waiting(const WriteBatch& batch) {
-  if (failed_) return tl::unexpected(StorageError::unavailable);
+std::expected<void, StorageError> Journal::write_before_waiting(const WriteBatch& batch) {
+  if (failed_) return std::unexpected(StorageError::unavailable);
   store_promises();
   (void)waiting_->forget_done();
   std::string record = encode_redo(batch);
   const auto number = sync(record);
-  if (!number) return lose(), tl::unexpected(number.error());
+  if (!number) return lose(), std::unexpected(number.error());
   waiting_->last = *number;
   if (anything_waits()) {
     std::string pending = waiting_again();
     const auto again = sync(pending);
-    if (!again) return lose(), tl::unexpected(again.error());
+    if (!again) return lose(), std::unexpected(again.error());
     keep(*again, std::move(pending), true);
   }
   // The store expects a gap before a batch to be announced: earlier records may have applied
@@ -55,8 +55,8 @@ tl::expected<void, StorageError> Journal::write_before_waiting(const WriteBatch&
   return {};
 }
 
-tl::expected<void, StorageError> Journal::drop_shards(std::span<const ShardNumber> shards,
-                                                      WriteBatch also) {
+std::expected<void, StorageError> Journal::drop_shards(std::span<const ShardNumber> shards,
+                                                       WriteBatch also) {
   ShardSet dropping;
   std::copy_if(shards.begin(), shards.end(), std::back_inserter(dropping),
                [this](ShardNumber shard) { return holds(shard); });
@@ -80,8 +80,8 @@ tl::expected<void, StorageError> Journal::drop_shards(std::span<const ShardNumbe
   return {};
 }
 
-tl::expected<void, StorageError> Journal::host_shards(std::span<const ShardNumber> shards,
-                                                      WriteBatch also) {
+std::expected<void, StorageError> Journal::host_shards(std::span<const ShardNumber> shards,
+                                                       WriteBatch also) {
   for (const ShardNumber shard : shards) {
     INVARIANT(shard < options_.shard_count && !is_purging(shard));
     if (!holds(shard)) also.erase(Family::meta, keys::tombstone(shard));
@@ -94,11 +94,11 @@ tl::expected<void, StorageError> Journal::host_shards(std::span<const ShardNumbe
   return {};
 }
 
-tl::expected<void, std::string> Journal::recover_holdings(const keys::Format& format) {
+std::expected<void, std::string> Journal::recover_holdings(const keys::Format& format) {
   if (format.version != keys::format_version_partial) return {};
   has_feed_ = false;
   const auto held = shards_held_by(store_);
-  if (!held) return tl::unexpected<std::string>("can't read which shards the store holds");
+  if (!held) return std::unexpected<std::string>("can't read which shards the store holds");
   for (ShardNumber shard = 0; shard < options_.shard_count; ++shard)
     dropped_[shard] = !has_shard(*held, shard);
   return {};
@@ -106,7 +106,7 @@ tl::expected<void, std::string> Journal::recover_holdings(const keys::Format& fo
 
 // The result is the feed of a node that received each shard in one snapshot transfer. The bound in
 // the acked file must not fall, so a store whose shards are still arriving waits for a later start.
-tl::expected<void, std::string> Journal::restore_feed() {
+std::expected<void, std::string> Journal::restore_feed() {
   if (has_feed() || !holds_all() || store_.failure()) return {};
   if (store_.acknowledged().value_or(NewestRecord{}).seq > feed_end()) return {};
   WriteBatch batch;
@@ -121,16 +121,16 @@ tl::expected<void, std::string> Journal::restore_feed() {
     batch.newest = {seq, shard, run.count - 1};
   }
   if (seq == 0) return {};  // without a record, nothing would reset the seq in the redo mark
-  if (!store_.write(batch)) return tl::unexpected<std::string>("can't write to the store");
+  if (!store_.write(batch)) return std::unexpected<std::string>("can't write to the store");
   has_feed_ = true;
   return {};
 }
 
-tl::expected<void, std::string> Journal::resume_purges() {
+std::expected<void, std::string> Journal::resume_purges() {
   for (ShardNumber shard = 0; shard < options_.shard_count; ++shard) {
     if (holds(shard) || store_.failure()) continue;
     const auto tombstone = store_.get(Family::meta, keys::tombstone(shard));
-    if (!tombstone) return tl::unexpected<std::string>("can't read which shards the store holds");
+    if (!tombstone) return std::unexpected<std::string>("can't read which shards the store holds");
     if (*tombstone != tombstone_purged) store_.purge(shard);
   }
   return {};

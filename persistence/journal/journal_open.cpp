@@ -18,79 +18,79 @@ std::string place_name(ShardNumber shard, Offset offset) {
 
 constexpr const char* advice = "; see `usher verify`, and `usher restore` to go back to a backup";
 
-tl::unexpected<std::string> failure(std::string text) {
-  return tl::unexpected(std::move(text) + advice);
+std::unexpected<std::string> failure(std::string text) {
+  return std::unexpected(std::move(text) + advice);
 }
 
 std::string unreadable(std::string_view what, StorageError error) {
   return "can't read " + std::string{what} + ": " + std::string{name_of(error)};
 }
 
-tl::expected<void, std::string> refuse_other_label(const Store& store, const std::string& label) {
+std::expected<void, std::string> refuse_other_label(const Store& store, const std::string& label) {
   const auto stored = Journal::stored_label(store);
   if (!stored) return failure(stored.error());
   if (label.empty() || stored->empty() || *stored == label) return {};
-  return tl::unexpected("the data was written with " + *stored + " and can't be opened with " +
-                        label);
+  return std::unexpected("the data was written with " + *stored + " and can't be opened with " +
+                         label);
 }
 
 }  // namespace
 
-tl::expected<std::unique_ptr<Journal>, std::string> Journal::open(Store& store,
-                                                                  JournalOptions options) {
+std::expected<std::unique_ptr<Journal>, std::string> Journal::open(Store& store,
+                                                                   JournalOptions options) {
   if (options.shard_count == 0 || options.shard_count > shard_count_max)
-    return tl::unexpected("the number of shards must be between 1 and " +
-                          std::to_string(shard_count_max));
-  if (!options.clock_us) return tl::unexpected<std::string>("the journal needs a clock");
+    return std::unexpected("the number of shards must be between 1 and " +
+                           std::to_string(shard_count_max));
+  if (!options.clock_us) return std::unexpected<std::string>("the journal needs a clock");
 
   const auto stored = store.get(Family::meta, keys::format());
   if (!stored) return failure(unreadable("the format", stored.error()));
   std::unique_ptr<Journal> journal{new Journal(store, std::move(options))};
   if (!*stored) {
     const auto created = journal->create_format().and_then([&] { return journal->check_label(); });
-    if (!created) return tl::unexpected(created.error());
+    if (!created) return std::unexpected(created.error());
     return journal;
   }
   const auto format = keys::read_format_value(**stored);
   if (!format) return failure("the format record is damaged");
   if (!keys::knows_format(format->version))
-    return tl::unexpected("this is format " + std::to_string(format->version) +
-                          "; this version supports formats up to " +
-                          std::to_string(keys::format_version_partial));
+    return std::unexpected("this is format " + std::to_string(format->version) +
+                           "; this version supports formats up to " +
+                           std::to_string(keys::format_version_partial));
   const auto ours = check_application(store, journal->options_.application);
-  if (!ours) return tl::unexpected(ours.error());
+  if (!ours) return std::unexpected(ours.error());
   if (format->shard_count != journal->shard_count())
-    return tl::unexpected("the data was written with " + std::to_string(format->shard_count) +
-                          " shards and can't be opened with " +
-                          std::to_string(journal->shard_count()));
+    return std::unexpected("the data was written with " + std::to_string(format->shard_count) +
+                           " shards and can't be opened with " +
+                           std::to_string(journal->shard_count()));
   // Whoever has named the wrong directory, or the wrong currency, hears that first.
   const auto recovered = refuse_other_label(store, journal->options_.label)
                              .and_then([&] { return journal->recover_holdings(*format); })
                              .and_then([&] { return journal->recover(); })
                              .and_then([&] { return journal->check_label(); });
-  if (!recovered) return tl::unexpected(recovered.error());
+  if (!recovered) return std::unexpected(recovered.error());
   // The store writes in front of what waits, so it has that until now.
   const auto raised = journal->raise_format(*format)
                           .and_then([&] { return journal->restore_feed(); })
                           .and_then([&] { return journal->recover_waiting(); })
                           .and_then([&] { return journal->check_ends(); })
                           .and_then([&] { return journal->resume_purges(); });
-  if (!raised) return tl::unexpected(raised.error());
+  if (!raised) return std::unexpected(raised.error());
   return journal;
 }
 
 // What an older version wrote is read as it is; from now on it could not read all that we write.
-tl::expected<void, std::string> Journal::raise_format(const keys::Format& stored) {
+std::expected<void, std::string> Journal::raise_format(const keys::Format& stored) {
   if (stored.version >= keys::format_version || store_.failure()) return {};
   WriteBatch batch;
   batch.put(Family::meta, keys::format(),
             keys::format_value({keys::format_version, options_.shard_count}));
-  if (!store_.write(batch)) return tl::unexpected<std::string>("can't write to the store");
+  if (!store_.write(batch)) return std::unexpected<std::string>("can't write to the store");
   return {};
 }
 
-tl::expected<void, std::string> Journal::check_application(const Store& store,
-                                                           const ApplicationName& application) {
+std::expected<void, std::string> Journal::check_application(const Store& store,
+                                                            const ApplicationName& application) {
   if (application.name.empty()) return {};
   const auto format = store.get(Family::meta, keys::format());
   if (!format) return failure(unreadable("the format", format.error()));
@@ -98,40 +98,40 @@ tl::expected<void, std::string> Journal::check_application(const Store& store,
   const auto stored = store.get(Family::meta, keys::application());
   if (!stored) return failure(unreadable("the application's name", stored.error()));
   if (*stored ? **stored == application.name : application.takes_unnamed) return {};
-  return tl::unexpected(
+  return std::unexpected(
       "this directory belongs to " +
       (*stored ? "the application '" + **stored + "'" : "an unnamed application") +
       "; this program is '" + application.name + "'");
 }
 
-tl::expected<std::optional<ShardNumber>, std::string> Journal::stored_shard_count(
+std::expected<std::optional<ShardNumber>, std::string> Journal::stored_shard_count(
     const Store& store) {
   const auto value = store.get(Family::meta, keys::format());
-  if (!value) return tl::unexpected{std::string{"the format cannot be read"}};
+  if (!value) return std::unexpected{std::string{"the format cannot be read"}};
   if (!*value) return std::optional<ShardNumber>{};
   const auto format = keys::read_format_value(**value);
-  if (!format) return tl::unexpected{std::string{"the format record is damaged"}};
+  if (!format) return std::unexpected{std::string{"the format record is damaged"}};
   return std::optional{format->shard_count};
 }
 
-tl::expected<std::string, std::string> Journal::stored_label(const Store& store) {
+std::expected<std::string, std::string> Journal::stored_label(const Store& store) {
   const auto value = store.get(Family::meta, keys::label());
-  if (!value) return tl::unexpected{unreadable("the label", value.error())};
+  if (!value) return std::unexpected{unreadable("the label", value.error())};
   return value->value_or("");
 }
 
-tl::expected<void, std::string> Journal::check_label() {
+std::expected<void, std::string> Journal::check_label() {
   if (options_.label.empty()) return {};
   const auto stored = stored_label(store_);
   if (!stored) return failure(stored.error());
   if (!stored->empty()) return refuse_other_label(store_, options_.label);
   WriteBatch batch;
   batch.put(Family::meta, keys::label(), options_.label);
-  if (!store_.write(batch)) return tl::unexpected<std::string>("can't write to the store");
+  if (!store_.write(batch)) return std::unexpected<std::string>("can't write to the store");
   return {};
 }
 
-tl::expected<void, std::string> Journal::create_format() {
+std::expected<void, std::string> Journal::create_format() {
   // A store that has lost its format must not be taken for a new one.
   for (std::size_t i = 0; i < family_count; ++i) {
     const auto family = static_cast<Family>(i);
@@ -147,11 +147,11 @@ tl::expected<void, std::string> Journal::create_format() {
             keys::format_value({keys::format_version, options_.shard_count}));
   if (!options_.application.name.empty())
     batch.put(Family::meta, keys::application(), options_.application.name);
-  if (!store_.write(batch)) return tl::unexpected<std::string>("can't write to the store");
+  if (!store_.write(batch)) return std::unexpected<std::string>("can't write to the store");
   return {};
 }
 
-tl::expected<void, std::string> Journal::recover() {
+std::expected<void, std::string> Journal::recover() {
   for (ShardNumber shard = 0; shard < options_.shard_count; ++shard) {
     if (!holds(shard)) continue;
     const auto recovered = recover_shard(shard);
@@ -161,7 +161,7 @@ tl::expected<void, std::string> Journal::recover() {
   return recover_feed();
 }
 
-tl::expected<void, std::string> Journal::recover_shard(ShardNumber shard) {
+std::expected<void, std::string> Journal::recover_shard(ShardNumber shard) {
   const std::string name = "shard " + std::to_string(shard);
   const auto stored = store_.get(Family::meta, keys::tail(shard));
   if (!stored) return failure(unreadable("the tail of " + name, stored.error()));
@@ -188,7 +188,7 @@ tl::expected<void, std::string> Journal::recover_shard(ShardNumber shard) {
 
 // What was applied is written in parts, so a node that was killed may have records of an entry that
 // waits again; and those of a copy that has not come to its end are nobody's yet.
-tl::expected<void, std::string> Journal::check_ends() const {
+std::expected<void, std::string> Journal::check_ends() const {
   for (ShardNumber shard = 0; shard < options_.shard_count; ++shard) {
     if (!holds(shard)) continue;
     const Offset end = end_of(shard).next;
@@ -203,7 +203,7 @@ tl::expected<void, std::string> Journal::check_ends() const {
   return {};
 }
 
-tl::expected<void, std::string> Journal::recover_feed() {
+std::expected<void, std::string> Journal::recover_feed() {
   FeedSeq records = 0;
   for (const keys::ShardTail& tail : tails_) records += tail.next;
   // The store has checked the number of acknowledged writes, which covers the records.

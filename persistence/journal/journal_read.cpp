@@ -14,8 +14,8 @@ namespace {
 // More than this is read in pages, whatever `limit` says: a vector never starts larger.
 constexpr std::size_t reserve_max = 1024;
 
-constexpr tl::unexpected<StorageError> corrupt{StorageError::corrupt};
-constexpr tl::unexpected<StorageError> not_held{StorageError::not_held};
+constexpr std::unexpected<StorageError> corrupt{StorageError::corrupt};
+constexpr std::unexpected<StorageError> not_held{StorageError::not_held};
 
 // Call it after a read has its value or cursor: a shard is marked before its data is deleted.
 bool is_dropped(const Journal& journal, ShardNumber shard) {
@@ -23,9 +23,9 @@ bool is_dropped(const Journal& journal, ShardNumber shard) {
 }
 
 // A damaged snapshot counts as none: the records are the truth, and they are all there.
-tl::expected<std::optional<Snapshot>, StorageError> read_snapshot_value(
-    const tl::expected<std::optional<std::string>, StorageError>& value) {
-  if (!value) return tl::unexpected(value.error());
+std::expected<std::optional<Snapshot>, StorageError> read_snapshot_value(
+    const std::expected<std::optional<std::string>, StorageError>& value) {
+  if (!value) return std::unexpected(value.error());
   return *value ? keys::read_snapshot_value(**value) : std::nullopt;
 }
 
@@ -46,8 +46,8 @@ KeyRange range_of(const RowQuery& query) {
 
 // Until `visit` says false.
 template <class Visit>
-tl::expected<void, StorageError> each_row(Cursor& cursor, const Journal& journal,
-                                          const ShardSet* wanted, Visit visit) {
+std::expected<void, StorageError> each_row(Cursor& cursor, const Journal& journal,
+                                           const ShardSet* wanted, Visit visit) {
   if (wanted)
     for (const ShardNumber shard : *wanted)
       if (!journal.holds(shard)) return not_held;
@@ -60,7 +60,7 @@ tl::expected<void, StorageError> each_row(Cursor& cursor, const Journal& journal
     row.value = cursor.value();
     if (!visit(row)) return {};
   }
-  if (cursor.error()) return tl::unexpected(*cursor.error());
+  if (cursor.error()) return std::unexpected(*cursor.error());
   return {};
 }
 
@@ -70,20 +70,20 @@ Offset Journal::shard_end(ShardNumber shard) const {
   return shard < options_.shard_count ? ends_[shard].load() : 0;
 }
 
-tl::expected<Record, StorageError> Journal::read_record(ShardNumber shard, Offset offset,
-                                                        Reach reach) const {
+std::expected<Record, StorageError> Journal::read_record(ShardNumber shard, Offset offset,
+                                                         Reach reach) const {
   const auto bytes = store_.get(Family::journal, keys::journal(shard, offset), reach);
   if (is_dropped(*this, shard)) return not_held;
-  if (!bytes) return tl::unexpected(bytes.error());
+  if (!bytes) return std::unexpected(bytes.error());
   if (!*bytes) return corrupt;
   return decode_record(**bytes, shard, offset);
 }
 
-tl::expected<std::vector<Record>, StorageError> Journal::read_stream(ShardNumber shard,
-                                                                     std::string_view stream,
-                                                                     StreamVersion after,
-                                                                     std::size_t limit,
-                                                                     Reach reach) const {
+std::expected<std::vector<Record>, StorageError> Journal::read_stream(ShardNumber shard,
+                                                                      std::string_view stream,
+                                                                      StreamVersion after,
+                                                                      std::size_t limit,
+                                                                      Reach reach) const {
   std::vector<Record> records;
   if (after == std::numeric_limits<StreamVersion>::max()) return records;
   const std::string prefix = keys::stream_prefix(shard, stream);
@@ -96,32 +96,32 @@ tl::expected<std::vector<Record>, StorageError> Journal::read_stream(ShardNumber
     const auto offset = keys::read_stream_value(cursor->value());
     if (!key || !offset || key->version != after + records.size() + 1) return corrupt;
     auto record = read_record(shard, *offset, reach);
-    if (!record) return tl::unexpected(record.error());
+    if (!record) return std::unexpected(record.error());
     if (record->stream != stream || record->version != key->version) return corrupt;
     records.push_back(std::move(*record));
   }
-  if (cursor->error()) return tl::unexpected(*cursor->error());
+  if (cursor->error()) return std::unexpected(*cursor->error());
   return records;
 }
 
-tl::expected<bool, StorageError> Journal::has_stream(ShardNumber shard, std::string_view stream,
-                                                     Reach reach) const {
+std::expected<bool, StorageError> Journal::has_stream(ShardNumber shard, std::string_view stream,
+                                                      Reach reach) const {
   const auto first =
       store_.get(Family::streams, keys::with_version(keys::stream_prefix(shard, stream), 1), reach);
   if (is_dropped(*this, shard)) return not_held;
-  if (!first) return tl::unexpected(first.error());
+  if (!first) return std::unexpected(first.error());
   return first->has_value();
 }
 
-tl::expected<std::optional<Snapshot>, StorageError> Journal::read_snapshot(ShardNumber shard,
-                                                                           std::string_view stream,
-                                                                           Reach reach) const {
+std::expected<std::optional<Snapshot>, StorageError> Journal::read_snapshot(ShardNumber shard,
+                                                                            std::string_view stream,
+                                                                            Reach reach) const {
   const auto value = store_.get(Family::snapshots, keys::snapshot(shard, stream), reach);
   if (is_dropped(*this, shard)) return not_held;
   return read_snapshot_value(value);
 }
 
-tl::expected<std::vector<std::string>, StorageError> Journal::read_bytes(
+std::expected<std::vector<std::string>, StorageError> Journal::read_bytes(
     ShardNumber shard, Offset from, Offset until, std::size_t bytes_max) const {
   std::vector<std::string> records;
   std::size_t bytes = 0;
@@ -133,12 +133,12 @@ tl::expected<std::vector<std::string>, StorageError> Journal::read_bytes(
     bytes += cursor->value().size();
     records.emplace_back(cursor->value());
   }
-  if (records.empty() && cursor->error()) return tl::unexpected(*cursor->error());
+  if (records.empty() && cursor->error()) return std::unexpected(*cursor->error());
   return records;
 }
 
-tl::expected<std::vector<Record>, StorageError> Journal::read_shard(ShardNumber shard, Offset from,
-                                                                    std::size_t limit) const {
+std::expected<std::vector<Record>, StorageError> Journal::read_shard(ShardNumber shard, Offset from,
+                                                                     std::size_t limit) const {
   std::vector<Record> records;
   records.reserve(std::min(limit, reserve_max));
   KeyRange range = keys::all_with(keys::shard_prefix(shard));
@@ -149,14 +149,14 @@ tl::expected<std::vector<Record>, StorageError> Journal::read_shard(ShardNumber 
     const Offset offset = from + records.size();
     if (cursor->key() != keys::journal(shard, offset)) return corrupt;
     auto record = decode_record(cursor->value(), shard, offset);
-    if (!record) return tl::unexpected(record.error());
+    if (!record) return std::unexpected(record.error());
     records.push_back(std::move(*record));
   }
-  if (cursor->error()) return tl::unexpected(*cursor->error());
+  if (cursor->error()) return std::unexpected(*cursor->error());
   return records;
 }
 
-tl::expected<std::vector<ReminderKey>, StorageError> Journal::read_reminders(
+std::expected<std::vector<ReminderKey>, StorageError> Journal::read_reminders(
     ShardNumber shard, const std::optional<ReminderKey>& after, std::int64_t until,
     std::size_t limit) const {
   std::vector<ReminderKey> reminders;
@@ -172,11 +172,11 @@ tl::expected<std::vector<ReminderKey>, StorageError> Journal::read_reminders(
     if (!reminder) return corrupt;
     reminders.push_back(std::move(*reminder));
   }
-  if (cursor->error()) return tl::unexpected(*cursor->error());
+  if (cursor->error()) return std::unexpected(*cursor->error());
   return reminders;
 }
 
-tl::expected<void, StorageError> Journal::scan_rows(
+std::expected<void, StorageError> Journal::scan_rows(
     const RowQuery& query,
     const std::function<bool(const Row&, const SnapshotAt& snapshot_at)>& visit) const {
   const auto moment = store_.moment();
@@ -190,9 +190,9 @@ tl::expected<void, StorageError> Journal::scan_rows(
                   [&](const Row& row) { return visit(row, snapshot_at); });
 }
 
-tl::expected<std::vector<Row>, StorageError> Journal::read_rows(const RowQuery& query,
-                                                                std::size_t limit,
-                                                                Reach reach) const {
+std::expected<std::vector<Row>, StorageError> Journal::read_rows(const RowQuery& query,
+                                                                 std::size_t limit,
+                                                                 Reach reach) const {
   std::vector<Row> rows;
   if (limit == 0) return rows;
   const auto cursor = store_.scan(Family::views, range_of(query), reach);
@@ -200,13 +200,13 @@ tl::expected<std::vector<Row>, StorageError> Journal::read_rows(const RowQuery& 
     rows.push_back(row);
     return rows.size() < limit;
   });
-  if (!read) return tl::unexpected(read.error());
+  if (!read) return std::unexpected(read.error());
   return rows;
 }
 
 // Most runs are one or two records, which are looked up; one of a copy has thousands.
-tl::expected<std::vector<Record>, StorageError> Journal::read_run(ShardNumber shard, Offset from,
-                                                                  std::size_t count) const {
+std::expected<std::vector<Record>, StorageError> Journal::read_run(ShardNumber shard, Offset from,
+                                                                   std::size_t count) const {
   constexpr std::size_t scanned_min = 32;
   if (count >= scanned_min) {
     auto scanned = read_shard(shard, from, count);
@@ -216,14 +216,14 @@ tl::expected<std::vector<Record>, StorageError> Journal::read_run(ShardNumber sh
   std::vector<Record> records;
   while (records.size() < count) {
     auto record = read_record(shard, from + records.size());
-    if (!record) return tl::unexpected(record.error());
+    if (!record) return std::unexpected(record.error());
     records.push_back(*std::move(record));
   }
   return records;
 }
 
-tl::expected<std::vector<FeedRecord>, StorageError> Journal::read_feed(FeedSeq after,
-                                                                       std::size_t limit) const {
+std::expected<std::vector<FeedRecord>, StorageError> Journal::read_feed(FeedSeq after,
+                                                                        std::size_t limit) const {
   std::vector<FeedRecord> records;
   if (!has_feed()) return not_held;
   const FeedSeq end = feed_end();
@@ -245,13 +245,13 @@ tl::expected<std::vector<FeedRecord>, StorageError> Journal::read_feed(FeedSeq a
       to_pass -= passed;
       const std::size_t count = std::min(run.count - passed, limit - records.size());
       auto read = read_run(run.shard, run.first + passed, count);
-      if (!read) return tl::unexpected(read.error());
+      if (!read) return std::unexpected(read.error());
       for (Record& record : *read)
         records.push_back({after + records.size() + 1, std::move(record)});
       if (records.size() == limit) return records;
     }
   }
-  if (cursor->error()) return tl::unexpected(*cursor->error());
+  if (cursor->error()) return std::unexpected(*cursor->error());
   return records;
 }
 

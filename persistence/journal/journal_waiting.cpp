@@ -169,7 +169,7 @@ void Journal::take_out(Turn& turn, ShardNumber shard, StorageError why) {
       continue;
     }
     entry = Turn::no_entry;
-    turn.outcomes_[append] = tl::unexpected(why);
+    turn.outcomes_[append] = std::unexpected(why);
   }
   const std::size_t first = place == 0 ? 0 : turn.ends_[place - 1];
   const std::size_t count = turn.ends_[place] - first;
@@ -191,7 +191,7 @@ std::vector<std::string> Journal::encode(const Turn& turn) const {
   return encode_entries(turn.batch_, logged_entries(turn), turn.ends_);
 }
 
-tl::expected<RedoNumber, StorageError> Journal::sync(const std::string& record) const {
+std::expected<RedoNumber, StorageError> Journal::sync(const std::string& record) const {
   return store_.log(record, std::nullopt);
 }
 
@@ -335,22 +335,22 @@ std::vector<AppliedEntry> Journal::apply(std::span<const LogPlace> committed,
 
 // ---- a start
 
-tl::expected<void, std::string> Journal::recover_waiting() {
+std::expected<void, std::string> Journal::recover_waiting() {
   auto records = store_.take_waiting();
   // Who had written that was killed too early. Else each start would make it again.
   if (std::ranges::any_of(records, &WaitingRecord::holds_up_batch) && !store_.failure())
     if (!write_before(records, {}, store_))
-      return tl::unexpected<std::string>("can't write to the store");
+      return std::unexpected<std::string>("can't write to the store");
   for (WaitingRecord& record : records) keep(record.number, std::move(record.record));
   // The store has all promises, also those of records that wait no longer.
   waiting_->promised.clear();
   for (ShardNumber shard = 0; shard < options_.shard_count; ++shard) {
     if (!holds(shard)) continue;
     const auto stored = store_.get(Family::meta, keys::promise(shard));
-    if (!stored) return tl::unexpected<std::string>("the Raft hard state can't be read");
+    if (!stored) return std::unexpected<std::string>("the Raft hard state can't be read");
     if (!*stored) continue;
     const auto promise = keys::read_promise_value(shard, **stored);
-    if (!promise) return tl::unexpected<std::string>("the Raft hard state is damaged");
+    if (!promise) return std::unexpected<std::string>("the Raft hard state is damaged");
     waiting_->promises[shard] = *promise;
   }
   return {};

@@ -6,8 +6,8 @@
 
 namespace usher {
 
-tl::expected<std::vector<std::string>, StorageError> read_kept_rows(const Store& store,
-                                                                    ShardNumber shard) {
+std::expected<std::vector<std::string>, StorageError> read_kept_rows(const Store& store,
+                                                                     ShardNumber shard) {
   std::vector<std::string> rows;
   const auto cursor = store.scan(Family::views, {keys::row_prefix(kept_views_from, {}), {}});
   for (; cursor->valid(); cursor->next()) {
@@ -16,7 +16,7 @@ tl::expected<std::vector<std::string>, StorageError> read_kept_rows(const Store&
     rows.emplace_back(cursor->key());
     rows.emplace_back(cursor->value());
   }
-  if (cursor->error()) return tl::unexpected(*cursor->error());
+  if (cursor->error()) return std::unexpected(*cursor->error());
   return rows;
 }
 

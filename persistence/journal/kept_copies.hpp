@@ -2,8 +2,8 @@
 // gives them again: keys and values in turns.
 #pragma once
 
+#include <expected>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "persistence/journal.hpp"
@@ -11,7 +11,7 @@
 namespace usher {
 
 // Those of one shard, as they are now. Reads the disk.
-[[nodiscard]] tl::expected<std::vector<std::string>, StorageError> read_kept_rows(
+[[nodiscard]] std::expected<std::vector<std::string>, StorageError> read_kept_rows(
     const Store& store, ShardNumber shard);
 
 // Adds them to what a copy brings. One that is here and no longer there stays: nobody looks at it.

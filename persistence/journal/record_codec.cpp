@@ -34,9 +34,9 @@ std::string encode_record(const RecordParts& record) {
   return bytes.u32(crc).take();
 }
 
-tl::expected<Record, StorageError> decode_record(std::string_view bytes, ShardNumber shard,
-                                                 Offset offset) {
-  const auto corrupt = tl::unexpected(StorageError::corrupt);
+std::expected<Record, StorageError> decode_record(std::string_view bytes, ShardNumber shard,
+                                                  Offset offset) {
+  const auto corrupt = std::unexpected(StorageError::corrupt);
   if (bytes.size() < crc_bytes) return corrupt;
   const std::string_view body = bytes.substr(0, bytes.size() - crc_bytes);
   if (ByteReader{bytes.substr(body.size())}.u32() != crc32c(body)) return corrupt;

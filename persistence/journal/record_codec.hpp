@@ -27,7 +27,7 @@ struct RecordParts {
 [[nodiscard]] std::string encode_record(const RecordParts& record);
 
 // Corrupt when the checksum, the form or a length is wrong, or when it is another place's record.
-[[nodiscard]] tl::expected<Record, StorageError> decode_record(std::string_view bytes,
-                                                               ShardNumber shard, Offset offset);
+[[nodiscard]] std::expected<Record, StorageError> decode_record(std::string_view bytes,
+                                                                ShardNumber shard, Offset offset);
 
 }  // namespace usher

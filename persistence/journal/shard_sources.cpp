@@ -16,8 +16,8 @@ constexpr std::size_t merged_page_bytes = 1 << 20;
 
 }  // namespace
 
-tl::unexpected<std::string> shard_fault(ShardNumber shard, std::string_view what) {
-  return tl::unexpected("shard " + std::to_string(shard) + ": " + std::string{what});
+std::unexpected<std::string> shard_fault(ShardNumber shard, std::string_view what) {
+  return std::unexpected("shard " + std::to_string(shard) + ": " + std::string{what});
 }
 
 ShardSource::Strings read_logged(const Journal& journal, ShardNumber shard, Offset from,
@@ -56,15 +56,15 @@ void keep_most_advanced(std::optional<ShardSource>& best, ShardSource candidate)
   if (!best || rank(candidate.end) > rank(best->end)) best = std::move(candidate);
 }
 
-tl::expected<ShardSource, std::string> cut_after(CommitStamp last, ShardNumber shard,
-                                                 ShardSource source,
-                                                 const keys::ShardTail& earlier) {
+std::expected<ShardSource, std::string> cut_after(CommitStamp last, ShardNumber shard,
+                                                  ShardSource source,
+                                                  const keys::ShardTail& earlier) {
   if (source.end.stamp <= last) return source;
   keys::ShardTail end{earlier.next, source.end.epoch, earlier.stamp, earlier.last_hash,
                       source.end.index};
   for (bool is_found = false; !is_found;) {
     const auto records = source.read(end.next);
-    if (!records) return tl::unexpected(records.error());
+    if (!records) return std::unexpected(records.error());
     if (records->empty()) return shard_fault(shard, "records are missing");
     for (const std::string& bytes : *records) {
       const auto record = decode_record(bytes, shard, end.next);
@@ -96,13 +96,13 @@ MergedRecords::MergedRecords(const ShardSources& sources, std::vector<keys::Shar
   read_.resize(sources.size());
 }
 
-tl::expected<void, std::string> MergedRecords::refill(ShardNumber shard) {
+std::expected<void, std::string> MergedRecords::refill(ShardNumber shard) {
   const ShardSource& source = *sources_[shard];
   keys::ShardTail& at = read_[shard];
   auto& buffer = buffers_[shard];
   if (buffer.empty() && at.next < source.end.next) {
     auto records = source.read(at.next);
-    if (!records) return tl::unexpected(records.error());
+    if (!records) return std::unexpected(records.error());
     for (std::string& bytes : *records) {
       auto record = decode_record(bytes, shard, at.next);
       if (!record || record->previous_hash != at.last_hash) break;
@@ -119,23 +119,23 @@ tl::expected<void, std::string> MergedRecords::refill(ShardNumber shard) {
   return {};
 }
 
-tl::expected<std::vector<MergedRecords::Item>, std::string> MergedRecords::next_page() {
+std::expected<std::vector<MergedRecords::Item>, std::string> MergedRecords::next_page() {
   if (!std::exchange(has_begun_, true))
     for (std::size_t shard = 0; shard < sources_.size(); ++shard)
       if (auto filled = refill(static_cast<ShardNumber>(shard)); !filled)
-        return tl::unexpected(filled.error());
+        return std::unexpected(filled.error());
   std::vector<Item> page;
   for (std::size_t bytes = 0; bytes < merged_page_bytes && !heads_.empty();) {
     const ShardNumber shard = heads_.begin()->second;
     heads_.erase(heads_.begin());
     bytes += page.emplace_back(std::move(buffers_[shard].front())).bytes.size();
     buffers_[shard].pop_front();
-    if (auto filled = refill(shard); !filled) return tl::unexpected(filled.error());
+    if (auto filled = refill(shard); !filled) return std::unexpected(filled.error());
   }
   return page;
 }
 
-tl::expected<bool, std::string> is_continued_by(const Store& store, const ShardSources& sources) {
+std::expected<bool, std::string> is_continued_by(const Store& store, const ShardSources& sources) {
   const auto count = Journal::stored_shard_count(store);
   if (!count || (*count && **count != sources.size())) return false;
   for (ShardNumber shard = 0; shard < count->value_or(0); ++shard) {
@@ -145,7 +145,7 @@ tl::expected<bool, std::string> is_continued_by(const Store& store, const ShardS
     if (!tail || tail->next > sources[shard]->end.next) return false;
     if (tail->next == 0) continue;
     const auto theirs = sources[shard]->read(tail->next - 1);
-    if (!theirs) return tl::unexpected(theirs.error());
+    if (!theirs) return std::unexpected(theirs.error());
     if (theirs->empty() || chain_hash_of(theirs->front()) != tail->last_hash) return false;
   }
   return true;

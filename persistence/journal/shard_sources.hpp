@@ -3,11 +3,11 @@
 #pragma once
 
 #include <deque>
+#include <expected>
 #include <functional>
 #include <optional>
 #include <set>
 #include <string>
-#include <tl/expected.hpp>
 #include <utility>
 #include <vector>
 
@@ -17,14 +17,14 @@ namespace usher {
 
 // One replica of a shard, up to a fixed end.
 struct ShardSource {
-  using Strings = tl::expected<std::vector<std::string>, std::string>;
+  using Strings = std::expected<std::vector<std::string>, std::string>;
   keys::ShardTail end;
   std::function<Strings(Offset from)> read;  // the next stored records before `end`
   std::function<Strings()> kept_rows;        // as read_kept_rows() gives them
 };
 using ShardSources = std::vector<std::optional<ShardSource>>;  // by shard
 
-[[nodiscard]] tl::unexpected<std::string> shard_fault(ShardNumber shard, std::string_view what);
+[[nodiscard]] std::unexpected<std::string> shard_fault(ShardNumber shard, std::string_view what);
 
 // A bounded piece of a shard's records, which may include those of uncommitted entries.
 [[nodiscard]] ShardSource::Strings read_logged(const Journal& journal, ShardNumber shard,
@@ -35,9 +35,9 @@ using ShardSources = std::vector<std::optional<ShardSource>>;  // by shard
 void keep_most_advanced(std::optional<ShardSource>& best, ShardSource candidate);
 // The source without its records that are stamped after `last`. `earlier` is an end of the same
 // shard before which there are none. The result keeps the source's place in the Raft log.
-[[nodiscard]] tl::expected<ShardSource, std::string> cut_after(CommitStamp last, ShardNumber shard,
-                                                               ShardSource source,
-                                                               const keys::ShardTail& earlier);
+[[nodiscard]] std::expected<ShardSource, std::string> cut_after(CommitStamp last, ShardNumber shard,
+                                                                ShardSource source,
+                                                                const keys::ShardTail& earlier);
 [[nodiscard]] ShardSet missing_shards(const ShardSources& sources);
 
 // The records of all shards by time, shard and offset. Checks each hash chain up to its end.
@@ -51,10 +51,10 @@ class MergedRecords {
   explicit MergedRecords(const ShardSources& sources, std::vector<keys::ShardTail> begins = {});
 
   // Empty at the end.
-  [[nodiscard]] tl::expected<std::vector<Item>, std::string> next_page();
+  [[nodiscard]] std::expected<std::vector<Item>, std::string> next_page();
 
  private:
-  tl::expected<void, std::string> refill(ShardNumber shard);
+  std::expected<void, std::string> refill(ShardNumber shard);
 
   const ShardSources& sources_;
   std::vector<keys::ShardTail> read_;  // by shard: the end of what is buffered
@@ -69,13 +69,13 @@ using DeriveRecords = std::function<std::optional<WriteBatch>(
     const Journal&, ShardNumber, Offset first, const std::vector<std::string>& records)>;
 
 // Whether each source continues what `store` has, so that collect_shards() can add to it.
-[[nodiscard]] tl::expected<bool, std::string> is_continued_by(const Store& store,
-                                                              const ShardSources& sources);
+[[nodiscard]] std::expected<bool, std::string> is_continued_by(const Store& store,
+                                                               const ShardSources& sources);
 
 // Brings `into` up to the ends of the sources. It is new or was only written by this function,
 // which resumes after a failure. `model` supplies the application's name and the label. `obstacle`
 // is asked before each write, and a message from it ends the call.
-[[nodiscard]] tl::expected<void, std::string> collect_shards(
+[[nodiscard]] std::expected<void, std::string> collect_shards(
     Store& into, const ShardSources& sources, const Journal& model, const DeriveRecords& derive,
     const std::function<std::string()>& obstacle);
 

@@ -12,15 +12,15 @@
 namespace usher {
 namespace {
 
-tl::expected<void, std::string> write_collected(Store& store, const WriteBatch& batch) {
+std::expected<void, std::string> write_collected(Store& store, const WriteBatch& batch) {
   if (store.write(batch)) return {};
-  return tl::unexpected("a write failed: " + store.failure().value_or("no reason is known"));
+  return std::unexpected("a write failed: " + store.failure().value_or("no reason is known"));
 }
 
 // Adds the records with everything that an append would have written for them.
-tl::expected<void, std::string> put_page(std::vector<MergedRecords::Item> page,
-                                         const Journal& journal, const DeriveRecords& derive,
-                                         FeedSeq& seq, WriteBatch& batch) {
+std::expected<void, std::string> put_page(std::vector<MergedRecords::Item> page,
+                                          const Journal& journal, const DeriveRecords& derive,
+                                          FeedSeq& seq, WriteBatch& batch) {
   std::map<ShardNumber, std::vector<std::string>> by_shard;
   std::map<ShardNumber, const Record*> last;
   std::vector<keys::FeedRun> runs;
@@ -51,14 +51,14 @@ tl::expected<void, std::string> put_page(std::vector<MergedRecords::Item> page,
 
 }  // namespace
 
-tl::expected<void, std::string> read_extras(const Journal& model, const ShardSources& sources,
-                                            StoreExtras& extras) {
+std::expected<void, std::string> read_extras(const Journal& model, const ShardSources& sources,
+                                             StoreExtras& extras) {
   extras.kept_rows.resize(sources.size());
   for (std::size_t shard = 0; shard < sources.size(); ++shard) {
     const auto& source = sources[shard];
     if (!source) continue;
     auto rows = source->kept_rows();
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     extras.kept_rows[shard] = *std::move(rows);
   }
   std::vector<std::string> names{keys::application(), keys::label()};
@@ -66,7 +66,7 @@ tl::expected<void, std::string> read_extras(const Journal& model, const ShardSou
   std::vector<std::string> identity;
   for (const std::string& name : names) {
     const auto value = model.store().get(Family::meta, name);
-    if (!value) return tl::unexpected<std::string>("the local store can't be read");
+    if (!value) return std::unexpected<std::string>("the local store can't be read");
     if (const auto& stored = *value) identity.insert(identity.end(), {name, *stored});
   }
   extras.identity = std::move(identity);
@@ -79,14 +79,14 @@ StoreFiller::StoreFiller(Store& store, std::unique_ptr<Journal> journal, DeriveR
       derive_(std::move(derive)),
       seq_(journal_->feed_end()) {}
 
-tl::expected<StoreFiller, std::string> StoreFiller::open(Store& store, ShardNumber shard_count,
-                                                         DeriveRecords derive) {
+std::expected<StoreFiller, std::string> StoreFiller::open(Store& store, ShardNumber shard_count,
+                                                          DeriveRecords derive) {
   JournalOptions options;
   options.shard_count = shard_count;
   options.version_cache_entries = 0;
   options.clock_us = [] { return CommitStamp{0}; };
   auto journal = Journal::open(store, options);
-  if (!journal) return tl::unexpected(journal.error());
+  if (!journal) return std::unexpected(journal.error());
   return StoreFiller{store, *std::move(journal), std::move(derive)};
 }
 
@@ -98,7 +98,7 @@ std::vector<keys::ShardTail> StoreFiller::begins() const {
   return tails;
 }
 
-tl::expected<void, std::string> StoreFiller::add(std::vector<MergedRecords::Item> page) {
+std::expected<void, std::string> StoreFiller::add(std::vector<MergedRecords::Item> page) {
   if (page.empty()) return {};
   WriteBatch batch;
   return put_page(std::move(page), *journal_, derive_, seq_, batch).and_then([&] {
@@ -106,12 +106,12 @@ tl::expected<void, std::string> StoreFiller::add(std::vector<MergedRecords::Item
   });
 }
 
-tl::expected<void, std::string> StoreFiller::finish(const std::vector<keys::ShardTail>& ends,
-                                                    const StoreExtras& extras) {
+std::expected<void, std::string> StoreFiller::finish(const std::vector<keys::ShardTail>& ends,
+                                                     const StoreExtras& extras) {
   WriteBatch batch;
   const auto old = store_.scan(Family::views, {keys::row_prefix(kept_views_from, {}), {}});
   for (; old->valid(); old->next()) batch.erase(Family::views, std::string{old->key()});
-  if (old->error()) return tl::unexpected<std::string>("the collected rows can't be read");
+  if (old->error()) return std::unexpected<std::string>("the collected rows can't be read");
   for (std::size_t i = 0; i + 1 < extras.identity.size(); i += 2)
     batch.put(Family::meta, extras.identity[i], extras.identity[i + 1]);
   for (ShardNumber shard = 0; shard < journal_->shard_count(); ++shard) {
@@ -125,11 +125,11 @@ tl::expected<void, std::string> StoreFiller::finish(const std::vector<keys::Shar
   return write_collected(store_, batch);
 }
 
-tl::expected<void, std::string> collect_shards(Store& into, const ShardSources& sources,
-                                               const Journal& model, const DeriveRecords& derive,
-                                               const std::function<std::string()>& obstacle) {
+std::expected<void, std::string> collect_shards(Store& into, const ShardSources& sources,
+                                                const Journal& model, const DeriveRecords& derive,
+                                                const std::function<std::string()>& obstacle) {
   auto filler = StoreFiller::open(into, model.shard_count(), derive);
-  if (!filler) return tl::unexpected(filler.error());
+  if (!filler) return std::unexpected(filler.error());
   // Kept rows keep changing, so they are read as soon as possible after the ends were fixed.
   StoreExtras extras;
   if (auto read = read_extras(model, sources, extras); !read) return read;
@@ -137,9 +137,9 @@ tl::expected<void, std::string> collect_shards(Store& into, const ShardSources& 
   ends.reserve(sources.size());
   for (const auto& source : sources) ends.push_back(source.value().end);
   for (MergedRecords merged{sources, filler->begins()};;) {
-    if (std::string why = obstacle(); !why.empty()) return tl::unexpected(std::move(why));
+    if (std::string why = obstacle(); !why.empty()) return std::unexpected(std::move(why));
     auto page = merged.next_page();
-    if (!page) return tl::unexpected(page.error());
+    if (!page) return std::unexpected(page.error());
     if (page->empty()) return filler->finish(ends, extras);
     if (auto added = filler->add(*std::move(page)); !added) return added;
   }

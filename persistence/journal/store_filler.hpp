@@ -2,9 +2,9 @@
 // blocks, and errors are messages for the operator.
 #pragma once
 
+#include <expected>
 #include <memory>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "persistence/journal/shard_sources.hpp"
@@ -21,24 +21,24 @@ struct StoreExtras {
 };
 
 // Reads them anew. A shard that is missing from `sources` keeps the rows that `extras` has.
-[[nodiscard]] tl::expected<void, std::string> read_extras(const Journal& model,
-                                                          const ShardSources& sources,
-                                                          StoreExtras& extras);
+[[nodiscard]] std::expected<void, std::string> read_extras(const Journal& model,
+                                                           const ShardSources& sources,
+                                                           StoreExtras& extras);
 
 class StoreFiller {
  public:
   // The store is new, or was only written by this class. It outlives the result.
-  [[nodiscard]] static tl::expected<StoreFiller, std::string> open(Store& store,
-                                                                   ShardNumber shard_count,
-                                                                   DeriveRecords derive);
+  [[nodiscard]] static std::expected<StoreFiller, std::string> open(Store& store,
+                                                                    ShardNumber shard_count,
+                                                                    DeriveRecords derive);
 
   // Where the shards ended when it was opened.
   [[nodiscard]] std::vector<keys::ShardTail> begins() const;
   // The next records of any shards. The caller has checked their hash chains.
-  [[nodiscard]] tl::expected<void, std::string> add(std::vector<MergedRecords::Item> page);
+  [[nodiscard]] std::expected<void, std::string> add(std::vector<MergedRecords::Item> page);
   // `ends` are those of the added records, with each shard's place in its Raft log.
-  [[nodiscard]] tl::expected<void, std::string> finish(const std::vector<keys::ShardTail>& ends,
-                                                       const StoreExtras& extras);
+  [[nodiscard]] std::expected<void, std::string> finish(const std::vector<keys::ShardTail>& ends,
+                                                        const StoreExtras& extras);
 
  private:
   StoreFiller(Store& store, std::unique_ptr<Journal> journal, DeriveRecords derive);

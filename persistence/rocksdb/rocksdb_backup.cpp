@@ -50,22 +50,22 @@ struct Unlock {
 // another process is just making, too. So one at a time has the folder.
 using FolderLock = std::unique_ptr<rocksdb::FileLock, Unlock>;
 
-tl::expected<FolderLock, std::string> lock_to_change(const fs::path& folder) {
+std::expected<FolderLock, std::string> lock_to_change(const fs::path& folder) {
   rocksdb::FileLock* lock = nullptr;
   const auto locked = rocksdb::Env::Default()->LockFile(folder / "lock", &lock);
   if (!locked.ok())
-    return tl::unexpected("another backup is being made or removed in " + folder.string() +
-                          ", or it can't be locked: " + locked.ToString());
+    return std::unexpected("another backup is being made or removed in " + folder.string() +
+                           ", or it can't be locked: " + locked.ToString());
   return FolderLock{lock, Unlock{folder}};
 }
 
-tl::expected<std::unique_ptr<rocksdb::BackupEngine>, std::string> open_to_change(
+std::expected<std::unique_ptr<rocksdb::BackupEngine>, std::string> open_to_change(
     const fs::path& folder, const FolderLock&) {
   rocksdb::BackupEngine* engine = nullptr;
   const auto opened =
       rocksdb::BackupEngine::Open(rocksdb::Env::Default(), engine_options(folder), &engine);
   std::unique_ptr<rocksdb::BackupEngine> backups{engine};
-  if (!opened.ok()) return tl::unexpected(unopened(folder, opened));
+  if (!opened.ok()) return std::unexpected(unopened(folder, opened));
   return backups;
 }
 
@@ -79,23 +79,24 @@ std::string fault_of_contents(const fs::path& folder) {
   return {};
 }
 
-tl::expected<void, std::string> check_is_there(const fs::path& folder) {
+std::expected<void, std::string> check_is_there(const fs::path& folder) {
   std::error_code failed;
   if (fs::is_directory(fs::status(folder / "meta", failed))) return {};
   if (failed && failed != std::errc::no_such_file_or_directory)
-    return tl::unexpected("can't look for backups in " + folder.string() + ": " + failed.message());
-  return tl::unexpected("there are no backups" +
-                        std::string{fs::exists(folder, failed) ? " in " : ": "} + folder.string());
+    return std::unexpected("can't look for backups in " + folder.string() + ": " +
+                           failed.message());
+  return std::unexpected("there are no backups" +
+                         std::string{fs::exists(folder, failed) ? " in " : ": "} + folder.string());
 }
 
-tl::expected<std::unique_ptr<rocksdb::BackupEngineReadOnly>, std::string> open_to_look(
+std::expected<std::unique_ptr<rocksdb::BackupEngineReadOnly>, std::string> open_to_look(
     const fs::path& folder) {
-  if (auto there = check_is_there(folder); !there) return tl::unexpected(there.error());
+  if (auto there = check_is_there(folder); !there) return std::unexpected(there.error());
   rocksdb::BackupEngineReadOnly* engine = nullptr;
   const auto opened =
       rocksdb::BackupEngineReadOnly::Open(rocksdb::Env::Default(), engine_options(folder), &engine);
   std::unique_ptr<rocksdb::BackupEngineReadOnly> backups{engine};
-  if (!opened.ok()) return tl::unexpected(unopened(folder, opened));
+  if (!opened.ok()) return std::unexpected(unopened(folder, opened));
   return backups;
 }
 
@@ -190,9 +191,9 @@ void choose(std::vector<BackupInfo> backups, std::size_t kept_max, BackupMade& m
 
 // By what the data has, unless `shared` is another shop's table of the same number and size. The
 // earlier backups keep what they have until a whole one is there. True: it is renewed.
-tl::expected<bool, std::string> renew(const fs::path& shared, const fs::path& own) {
+std::expected<bool, std::string> renew(const fs::path& shared, const fs::path& own) {
   const auto failure = [&](const std::string& why) {
-    return tl::unexpected(shared.string() + " is damaged and can't be copied again: " + why);
+    return std::unexpected(shared.string() + " is damaged and can't be copied again: " + why);
   };
   rocksdb::SstFileReader table{rocksdb::Options{}};
   auto status = table.Open(own);
@@ -221,8 +222,8 @@ struct NextBackup {
 
 // RocksDB shares a table by its name, whatever has become of it: one that is damaged would spoil
 // every backup for as long as the data has that table.
-tl::expected<NextBackup, std::string> prepare_next(rocksdb::DB& db, const fs::path& folder,
-                                                   const FolderLock&) {
+std::expected<NextBackup, std::string> prepare_next(rocksdb::DB& db, const fs::path& folder,
+                                                    const FolderLock&) {
   std::multimap<std::string, fs::path> there;  // 000012_s7Q..._4711.sst by 000012_4711.sst
   std::error_code none;
   for (const auto& entry : fs::directory_iterator{folder / "shared_checksum", none}) {
@@ -244,7 +245,7 @@ tl::expected<NextBackup, std::string> prepare_next(rocksdb::DB& db, const fs::pa
       const fs::path& table = same->second;
       if (rocksdb::VerifySstFileChecksum({}, {}, table).ok()) continue;
       const auto is_renewed = renew(table, fs::path{file.directory} / name.filename());
-      if (!is_renewed) return tl::unexpected(is_renewed.error());
+      if (!is_renewed) return std::unexpected(is_renewed.error());
       if (*is_renewed) next.renewed.push_back(table.string());
     }
   }
@@ -273,26 +274,26 @@ std::optional<std::string> damage_brought_by(const rocksdb::BackupEngine& engine
 
 // The one with that number, or the newest. An older one in place of a damaged one is the operator's
 // choice.
-tl::expected<BackupInfo, std::string> chosen_of(const std::vector<BackupInfo>& all,
-                                                std::optional<std::uint32_t> number,
-                                                const fs::path& folder) {
+std::expected<BackupInfo, std::string> chosen_of(const std::vector<BackupInfo>& all,
+                                                 std::optional<std::uint32_t> number,
+                                                 const fs::path& folder) {
   const auto found = number || all.empty()
                          ? std::find_if(all.begin(), all.end(),
                                         [&](const BackupInfo& one) { return one.number == number; })
                          : std::prev(all.end());
   if (found == all.end())
-    return tl::unexpected("there is no backup " + (number ? std::to_string(*number) + " " : "") +
-                          "in " + folder.string() +
-                          "; `usher backup list` shows those that can be restored");
+    return std::unexpected("there is no backup " + (number ? std::to_string(*number) + " " : "") +
+                           "in " + folder.string() +
+                           "; `usher backup list` shows those that can be restored");
   if (!found->is_whole)
-    return tl::unexpected("backup " + std::to_string(found->number) + " in " + folder.string() +
-                          " is damaged: a file is missing or truncated. If the folder is a copy, "
-                          "copy it again; or select another backup with --backup");
+    return std::unexpected("backup " + std::to_string(found->number) + " in " + folder.string() +
+                           " is damaged: a file is missing or truncated. If the folder is a copy, "
+                           "copy it again; or select another backup with --backup");
   const bool are_of_one = std::all_of(all.begin(), all.end(), [&](const BackupInfo& each) {
     return each.origin == 0 || each.origin == found->origin;
   });
   if (!number && !are_of_one)
-    return tl::unexpected(
+    return std::unexpected(
         "the backups in " + folder.string() +
         " belong to several shops: run `usher backup list` and select one with --backup");
   return *found;
@@ -305,23 +306,24 @@ bool is_partial(const Store& store) {
 }
 
 // What was copied becomes a store.
-tl::expected<void, std::string> begin_anew(const fs::path& data_dir, const AckedBound& bound,
-                                           const RocksdbStore::Begin& begin) {
+std::expected<void, std::string> begin_anew(const fs::path& data_dir, const AckedBound& bound,
+                                            const RocksdbStore::Begin& begin) {
   const auto interval = RocksdbOptions{}.acked_sync_interval;
   if (const auto acked = AckedFile::create(acked_path(data_dir), bound, interval); !acked)
-    return tl::unexpected(acked.error());
+    return std::unexpected(acked.error());
   const auto store = RocksdbStore::open(data_dir);
-  if (!store) return tl::unexpected(store.error());
+  if (!store) return std::unexpected(store.error());
   return begin ? begin(**store) : begin_after_restore(**store);
 }
 
 }  // namespace
 
-tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
-                                                           unsigned kept_max) const {
-  if (!acked_) return tl::unexpected<std::string>("can't back up a store that is opened read-only");
+std::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
+                                                            unsigned kept_max) const {
+  if (!acked_)
+    return std::unexpected<std::string>("can't back up a store that is opened read-only");
   if (is_partial(*this))
-    return tl::unexpected(
+    return std::unexpected(
         "this node stores only part of a cluster's data (shards " +
         shard_ranges(shards_held_by(*this).value_or(ShardSet{})) +
         "). Use `usher backup --node` on a running node, which collects all shards");
@@ -332,37 +334,37 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
     if (eraser_->erase_pending()) break;
   if (!check_is_there(dest))
     for (const std::string& fault : {fault_of_disk(dest), fault_of_contents(dest)})
-      if (!fault.empty()) return tl::unexpected(fault);
+      if (!fault.empty()) return std::unexpected(fault);
   std::error_code failed;
   fs::create_directories(dest, failed);
-  if (failed) return tl::unexpected("can't create " + dest.string() + ": " + failed.message());
+  if (failed) return std::unexpected("can't create " + dest.string() + ": " + failed.message());
   const auto locked = lock_to_change(dest);
-  if (!locked) return tl::unexpected(locked.error());
+  if (!locked) return std::unexpected(locked.error());
   const auto next = prepare_next(*database_->db, dest, *locked);
-  if (!next) return tl::unexpected("the backup failed: " + next.error());
+  if (!next) return std::unexpected("the backup failed: " + next.error());
   const auto backups = open_to_change(dest, *locked);
-  if (!backups) return tl::unexpected(backups.error());
+  if (!backups) return std::unexpected(backups.error());
   if (auto fault = fault_of_room(dest, next->bytes_to_copy); !fault.empty())
-    return tl::unexpected("the backup failed: " + fault);
+    return std::unexpected("the backup failed: " + fault);
   rocksdb::BackupEngine& engine = **backups;
   // Taken before the copy starts: the copy has at least this.
   const std::string bound = metadata_of(acked_->bound(), *this);
   // Then all that is in tables, which are checked. Nobody reads the log of a store that runs.
   if (!failure())
     if (const auto flushed = database_->flush(); !flushed.ok())
-      return tl::unexpected("the backup failed: " + flushed.ToString());
+      return std::unexpected("the backup failed: " + flushed.ToString());
   rocksdb::CreateBackupOptions options;
   rocksdb::BackupID number = 0;
   const auto copied =
       engine.CreateNewBackupWithMetadata(options, database_->db.get(), bound, &number);
-  if (!copied.ok()) return tl::unexpected("the backup failed: " + copied.ToString());
+  if (!copied.ok()) return std::unexpected("the backup failed: " + copied.ToString());
   if (is_partial(*this)) {
     (void)engine.DeleteBackup(number);
-    return tl::unexpected<std::string>("a shard left this node during the backup: try again");
+    return std::unexpected<std::string>("a shard left this node during the backup: try again");
   }
   if (const auto damage = damage_brought_by(engine, number, dest)) {
     const bool is_gone = engine.DeleteBackup(number).ok();
-    return tl::unexpected(
+    return std::unexpected(
         "the backup failed because a table is damaged: " + *damage +
         (is_gone ? "" : ". Remove backup " + std::to_string(number)) +
         ". Earlier backups are kept; check the data directory with `usher verify`");
@@ -376,15 +378,15 @@ tl::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest,
   choose(infos, std::max(kept_max, 1U), made);
   for (const auto old : made.removed)
     if (const auto removed = engine.DeleteBackup(old); !removed.ok())
-      return tl::unexpected("the backup succeeded, but backup " + std::to_string(old) +
-                            " can't be removed: " + removed.ToString());
+      return std::unexpected("the backup succeeded, but backup " + std::to_string(old) +
+                             " can't be removed: " + removed.ToString());
   return made;
 }
 
-tl::expected<std::vector<BackupInfo>, std::string> RocksdbStore::backups_in(
+std::expected<std::vector<BackupInfo>, std::string> RocksdbStore::backups_in(
     const fs::path& folder) {
   const auto backups = open_to_look(folder);
-  if (!backups) return tl::unexpected(backups.error());
+  if (!backups) return std::unexpected(backups.error());
   return infos_of(**backups);
 }
 
@@ -399,57 +401,57 @@ std::optional<BackupInfo> RocksdbStore::newest_backup_in(const fs::path& folder)
   return newest == all.rend() ? std::nullopt : std::optional{*newest};
 }
 
-tl::expected<void, std::string> RocksdbStore::remove_backup(const fs::path& folder,
-                                                            std::uint32_t number) {
+std::expected<void, std::string> RocksdbStore::remove_backup(const fs::path& folder,
+                                                             std::uint32_t number) {
   if (auto there = check_is_there(folder); !there) return there;
   const auto locked = lock_to_change(folder);
-  if (!locked) return tl::unexpected(locked.error());
+  if (!locked) return std::unexpected(locked.error());
   const auto backups = open_to_change(folder, *locked);
-  if (!backups) return tl::unexpected(backups.error());
+  if (!backups) return std::unexpected(backups.error());
   const auto removed = (*backups)->DeleteBackup(number);
   if (!removed.ok())
-    return tl::unexpected("backup " + std::to_string(number) + " of " + folder.string() +
-                          " can't be removed: " + removed.ToString());
+    return std::unexpected("backup " + std::to_string(number) + " of " + folder.string() +
+                           " can't be removed: " + removed.ToString());
   return {};
 }
 
-tl::expected<BackupInfo, std::string> RocksdbStore::restore(const fs::path& backups_folder,
-                                                            const fs::path& data_dir,
-                                                            std::optional<std::uint32_t> number,
-                                                            const Begin& begin) {
+std::expected<BackupInfo, std::string> RocksdbStore::restore(const fs::path& backups_folder,
+                                                             const fs::path& data_dir,
+                                                             std::optional<std::uint32_t> number,
+                                                             const Begin& begin) {
   const auto backups = open_to_look(backups_folder);
-  if (!backups) return tl::unexpected(backups.error());
+  if (!backups) return std::unexpected(backups.error());
   const auto chosen = chosen_of(infos_of(**backups), number, backups_folder);
-  if (!chosen) return tl::unexpected(chosen.error());
+  if (!chosen) return std::unexpected(chosen.error());
   const std::string name = "backup " + std::to_string(chosen->number);
   rocksdb::BackupInfo stored;
   if (const auto found = (*backups)->GetBackupInfo(chosen->number, &stored); !found.ok())
-    return tl::unexpected(name + " can't be read: " + found.ToString());
+    return std::unexpected(name + " can't be read: " + found.ToString());
   const auto bound = decode_slot(stored.app_metadata);
-  if (!bound) return tl::unexpected(name + " has no valid end position in its metadata");
+  if (!bound) return std::unexpected(name + " has no valid end position in its metadata");
   const auto intact = (*backups)->VerifyBackup(chosen->number, /*verify_with_checksum=*/true);
-  if (!intact.ok()) return tl::unexpected(name + " is damaged: " + intact.ToString());
+  if (!intact.ok()) return std::unexpected(name + " is damaged: " + intact.ToString());
 
   const auto place = PlaceAside::make(data_dir, chosen->bytes);
-  if (!place) return tl::unexpected(place.error());
+  if (!place) return std::unexpected(place.error());
   const fs::path& aside = (*place)->path();
   const std::string folder = database_folder(aside);
   const auto restored = (*backups)->RestoreDBFromBackup(chosen->number, folder, folder);
-  if (!restored.ok()) return tl::unexpected("the restore failed: " + restored.ToString());
+  if (!restored.ok()) return std::unexpected("the restore failed: " + restored.ToString());
   if (const auto begun = begin_anew(aside, bound->second, begin); !begun)
-    return tl::unexpected(name + " can't be used: " + begun.error());
-  if (auto moved = (*place)->move_up(); !moved) return tl::unexpected(moved.error());
+    return std::unexpected(name + " can't be used: " + begun.error());
+  if (auto moved = (*place)->move_up(); !moved) return std::unexpected(moved.error());
   return *chosen;
 }
 
-tl::expected<void, std::string> RocksdbStore::replace(const fs::path& data_dir,
-                                                      const fs::path& source) {
+std::expected<void, std::string> RocksdbStore::replace(const fs::path& data_dir,
+                                                       const fs::path& source) {
   std::error_code failed;
   if (!fs::exists(source, failed) && !failed) return {};
   const auto locked = lock_to_change(data_dir);
-  if (!locked) return tl::unexpected(data_dir.string() + " is in use by another process");
+  if (!locked) return std::unexpected(data_dir.string() + " is in use by another process");
   const auto failure = [&](const std::string& why) {
-    return tl::unexpected("can't move the store in " + source.string() + " into place: " + why);
+    return std::unexpected("can't move the store in " + source.string() + " into place: " + why);
   };
   if (fs::exists(database_folder(source), failed)) {
     const auto bound = read_acked(acked_path(source));

@@ -324,7 +324,7 @@ RocksdbDatabase::~RocksdbDatabase() {
   (void)env->UnlockFile(lock);
 }
 
-tl::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
+std::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
     const std::filesystem::path& folder, const RocksdbOptions& options, OpenMode mode,
     const std::shared_ptr<FirstFailure>& first_failure) {
   auto database = std::make_shared<RocksdbDatabase>();
@@ -367,10 +367,10 @@ tl::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
   }
   if (opened.IsInvalidArgument() &&
       opened.ToString().find("olumn family not found") != std::string::npos)
-    return tl::unexpected(
+    return std::unexpected(
         opened.ToString() +
         ": the directory was created by an older version with a different format");
-  if (!opened.ok()) return tl::unexpected(opened.ToString());
+  if (!opened.ok()) return std::unexpected(opened.ToString());
   if (mode != OpenMode::read_only)
     database->reads->allow_non_blocking_reads([&] { return open_aggregate_tables(*database); });
   return database;

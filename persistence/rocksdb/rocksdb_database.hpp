@@ -153,7 +153,7 @@ enum class OpenMode { read_only, existing, create };
 
 // Recovers what RocksDB calls a point in time: everything up to the first damage. Whether that is
 // enough is for the caller to judge, with a read_only one, before another mode makes it permanent.
-[[nodiscard]] tl::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
+[[nodiscard]] std::expected<std::shared_ptr<RocksdbDatabase>, std::string> open_rocksdb(
     const std::filesystem::path& folder, const RocksdbOptions& options, OpenMode mode,
     const std::shared_ptr<FirstFailure>& first_failure);
 

@@ -105,8 +105,8 @@ bool still_has(const RocksdbDatabase& database, const RecoveredRedo& redo) {
 
 // What of it is to be applied, and what waits. The entries go. What can't be read must not be taken
 // for what is not there: entries would be applied twice.
-tl::expected<RedoStart, std::string> start_of(const RocksdbDatabase& database,
-                                              RecoveredRedo& redo) {
+std::expected<RedoStart, std::string> start_of(const RocksdbDatabase& database,
+                                               RecoveredRedo& redo) {
   const std::uint64_t feed_end = redo.applied.newest ? redo.applied.newest->seq : 0;
   rocksdb::Status failed;
   auto start = plan_start(redo.applied.number, feed_end, std::move(redo.entries),
@@ -117,7 +117,7 @@ tl::expected<RedoStart, std::string> start_of(const RocksdbDatabase& database,
                             if (!read.ok() && !read.IsNotFound()) failed = read;
                             return read.ok() ? std::optional{std::move(value)} : std::nullopt;
                           });
-  if (!failed.ok()) return tl::unexpected("can't read the shard tails: " + failed.ToString());
+  if (!failed.ok()) return std::unexpected("can't read the shard tails: " + failed.ToString());
   return start;
 }
 
@@ -125,17 +125,17 @@ AckedBound bound_of(const RedoEnd& end) { return {end.number, end.newest}; }
 
 // RocksDB drops everything behind the first damage in its log and says nothing; the bound tells
 // whether anybody had been promised what it dropped.
-tl::expected<void, std::string> check_nothing_is_lost(const AckedBound& recovered,
-                                                      const AckedBound& bound) {
+std::expected<void, std::string> check_nothing_is_lost(const AckedBound& recovered,
+                                                       const AckedBound& bound) {
   const std::string end = recovered.newest ? name_of(*recovered.newest) : std::string{"no record"};
   const std::uint64_t seq = recovered.newest ? recovered.newest->seq : 0;
   if (bound.newest && bound.newest->seq > seq)
-    return tl::unexpected(
+    return std::unexpected(
         "acknowledged records are missing: the intact part of the log ends with " + end + ", but " +
         name_of(*bound.newest) + " was acknowledged");
   if (bound.writes > recovered.writes)
     // In a cluster a record has its number when it is applied, so these may be records, too.
-    return tl::unexpected(
+    return std::unexpected(
         "acknowledged writes are missing: the intact part of the log ends with write " +
         std::to_string(recovered.writes) + " of " + std::to_string(bound.writes) + ", after " +
         end);
@@ -156,7 +156,7 @@ std::unique_ptr<Cursor> started(std::unique_ptr<RocksdbCursor> cursor,
   return read_through(overlay, family, range, std::move(cursor));
 }
 
-tl::expected<std::optional<std::string>, StorageError> read_one(
+std::expected<std::optional<std::string>, StorageError> read_one(
     const RocksdbDatabase& database, rocksdb::ReadOptions options,
     const std::shared_ptr<const RedoOverlay>& overlay, Family family, std::string_view key) {
   const RedoChange* change = overlay ? overlay->find(family, key) : nullptr;
@@ -172,13 +172,13 @@ tl::expected<std::optional<std::string>, StorageError> read_one(
   const rocksdb::Status read =
       database.db->Get(options, database.family(family), slice(key), &value);
   if (non_blocking && non_blocking->has_refused())
-    return tl::unexpected(StorageError::not_in_memory);
+    return std::unexpected(StorageError::not_in_memory);
   database.read_failures->count_if_failed(read);
   if (read.IsNotFound()) return std::nullopt;
-  if (!read.ok()) return tl::unexpected(error_of(read));
+  if (!read.ok()) return std::unexpected(error_of(read));
   // RocksDB 7.8 answers so, too, when it would have had to open a table (its pull request 12443).
   if (options.read_tier == rocksdb::kBlockCacheTier && value.empty())
-    return tl::unexpected(StorageError::not_in_memory);
+    return std::unexpected(StorageError::not_in_memory);
   return std::string{value.data(), value.size()};
 }
 
@@ -214,8 +214,8 @@ class RocksdbMoment final : public Moment {
         snapshot_(std::move(snapshot)),
         overlay_(std::move(overlay)),
         cached_(cached) {}
-  tl::expected<std::optional<std::string>, StorageError> get(Family family,
-                                                             std::string_view key) const override {
+  std::expected<std::optional<std::string>, StorageError> get(Family family,
+                                                              std::string_view key) const override {
     const bool is_cached = cached_ && family == Family::snapshots;
     if (is_cached)
       if (auto hit = database_->snapshots->find(key, cached_)) return hit;
@@ -253,40 +253,41 @@ class NoCursor final : public Cursor {
 
 // Is there anything to open? Told in words before RocksDB tells it in its own, and before anything
 // is made.
-tl::expected<void, std::string> check_is_data_directory(const fs::path& data_dir) {
+std::expected<void, std::string> check_is_data_directory(const fs::path& data_dir) {
   std::error_code failed;
   const auto status = fs::status(data_dir, failed);
   if (status.type() == fs::file_type::not_found)
-    return tl::unexpected("there is no data directory " + data_dir.string());
+    return std::unexpected("there is no data directory " + data_dir.string());
   if (failed)
-    return tl::unexpected("can't access the data directory " + data_dir.string() + ": " +
-                          failed.message());
+    return std::unexpected("can't access the data directory " + data_dir.string() + ": " +
+                           failed.message());
   if (status.type() != fs::file_type::directory)
-    return tl::unexpected(data_dir.string() + " is not a directory");
+    return std::unexpected(data_dir.string() + " is not a directory");
   const bool has_database = fs::exists(database_folder(data_dir) / "CURRENT", failed);
   if (failed)
-    return tl::unexpected("can't read the data directory " + data_dir.string() + ": " +
-                          failed.message());
+    return std::unexpected("can't read the data directory " + data_dir.string() + ": " +
+                           failed.message());
   if (!has_database && !fs::exists(acked_path(data_dir), failed))
-    return tl::unexpected(data_dir.string() +
-                          " is not an usher data directory: it contains no database");
+    return std::unexpected(data_dir.string() +
+                           " is not an usher data directory: it contains no database");
   return {};
 }
 
 // Held until the last cursor is gone. Our own lock, because RocksDB takes its lock too late: the
 // check before it must already be alone.
-tl::expected<rocksdb::FileLock*, std::string> lock_directory(rocksdb::Env& env,
-                                                             const fs::path& data_dir) {
-  if (auto fault = fault_of_path(data_dir); !fault.empty()) return tl::unexpected(std::move(fault));
+std::expected<rocksdb::FileLock*, std::string> lock_directory(rocksdb::Env& env,
+                                                              const fs::path& data_dir) {
+  if (auto fault = fault_of_path(data_dir); !fault.empty())
+    return std::unexpected(std::move(fault));
   std::error_code failed;
   fs::create_directories(database_folder(data_dir), failed);
   if (failed)
-    return tl::unexpected("can't create the data directory " + data_dir.string() + ": " +
-                          failed.message());
+    return std::unexpected("can't create the data directory " + data_dir.string() + ": " +
+                           failed.message());
   rocksdb::FileLock* lock = nullptr;
   const rocksdb::Status locked = env.LockFile(data_dir / "lock", &lock);
   if (!locked.ok())
-    return tl::unexpected(
+    return std::unexpected(
         "the data directory " + data_dir.string() +
         " is in use by another process, or can't be locked: " + locked.ToString());
   return lock;
@@ -298,27 +299,27 @@ struct Checked {
 };
 
 // Decides, without changing anything, whether the directory may be opened for writing, and how.
-tl::expected<Checked, std::string> check_before_writing(const fs::path& data_dir,
-                                                        const RocksdbOptions& options) {
+std::expected<Checked, std::string> check_before_writing(const fs::path& data_dir,
+                                                         const RocksdbOptions& options) {
   const fs::path folder = database_folder(data_dir);
   const auto bound = read_acked(acked_path(data_dir));
   if (!fs::exists(folder / "CURRENT")) {
     // New, or the very first start was cut short before anything was acknowledged.
     if (bound ? bound->writes == 0 : fs::is_empty(folder)) return Checked{OpenMode::create, {}};
-    return tl::unexpected("the database is missing or incomplete: there is no " +
-                          (folder / "CURRENT").string() + way_out(data_dir));
+    return std::unexpected("the database is missing or incomplete: there is no " +
+                           (folder / "CURRENT").string() + way_out(data_dir));
   }
   if (options.accept_loss) return Checked{};
-  if (!bound) return tl::unexpected(unusable(data_dir, bound.error()) + way_out(data_dir));
+  if (!bound) return std::unexpected(unusable(data_dir, bound.error()) + way_out(data_dir));
   // The first start was cut short: there may be no families yet, and nothing was promised.
   if (bound->writes == 0) return Checked{OpenMode::create, {}};
   const auto recovered = open_rocksdb(folder, options, OpenMode::read_only, nullptr);
   if (!recovered)
-    return tl::unexpected("the database can't be read: " + recovered.error() + way_out(data_dir));
+    return std::unexpected("the database can't be read: " + recovered.error() + way_out(data_dir));
   auto redo = read_redo(**recovered);
-  if (redo.damage) return tl::unexpected(*redo.damage + way_out(data_dir));
+  if (redo.damage) return std::unexpected(*redo.damage + way_out(data_dir));
   const auto complete = check_nothing_is_lost(bound_of(redo.end), *bound);
-  if (!complete) return tl::unexpected(complete.error() + way_out(data_dir));
+  if (!complete) return std::unexpected(complete.error() + way_out(data_dir));
   return Checked{OpenMode::existing, std::move(redo)};
 }
 
@@ -328,10 +329,10 @@ RocksdbStore::RocksdbStore() : first_failure_(std::make_shared<FirstFailure>()) 
 
 RocksdbStore::~RocksdbStore() = default;
 
-tl::expected<std::unique_ptr<RocksdbStore>, std::string> RocksdbStore::open(
+std::expected<std::unique_ptr<RocksdbStore>, std::string> RocksdbStore::open(
     const fs::path& data_dir, const RocksdbOptions& options) {
   // A variable of a script that is not set; the store would be made in the working directory.
-  if (data_dir.empty()) return tl::unexpected<std::string>("the data directory path is empty");
+  if (data_dir.empty()) return std::unexpected<std::string>("the data directory path is empty");
   // A file that may not grow (ulimit -f) is a write that fails, not a process that is gone.
   std::signal(SIGXFSZ, SIG_IGN);
   std::unique_ptr<RocksdbStore> store{new RocksdbStore};
@@ -339,18 +340,18 @@ tl::expected<std::unique_ptr<RocksdbStore>, std::string> RocksdbStore::open(
   store->syncs_ = options.syncs;
   const auto opened = options.read_only ? store->open_to_read(data_dir, options)
                                         : store->open_to_write(data_dir, options);
-  if (!opened) return tl::unexpected(opened.error());
+  if (!opened) return std::unexpected(opened.error());
   return store;
 }
 
-tl::expected<void, std::string> RocksdbStore::open_to_read(const fs::path& data_dir,
-                                                           const RocksdbOptions& options) {
+std::expected<void, std::string> RocksdbStore::open_to_read(const fs::path& data_dir,
+                                                            const RocksdbOptions& options) {
   if (auto there = check_is_data_directory(data_dir); !there) return there;
   auto database =
       open_rocksdb(database_folder(data_dir), options, OpenMode::read_only, first_failure_);
   if (!database)
-    return tl::unexpected("the database in " + data_dir.string() +
-                          " can't be read: " + database.error());
+    return std::unexpected("the database in " + data_dir.string() +
+                           " can't be read: " + database.error());
   database_ = std::move(*database);
   const auto bound = read_acked(acked_path(data_dir));
   bound_at_start_ = bound.value_or(AckedBound{});
@@ -371,13 +372,13 @@ tl::expected<void, std::string> RocksdbStore::open_to_read(const fs::path& data_
   return {};
 }
 
-tl::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data_dir,
-                                                            const RocksdbOptions& options) {
+std::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data_dir,
+                                                             const RocksdbOptions& options) {
   rocksdb::Env& env = options.env != nullptr ? *options.env : *rocksdb::Env::Default();
   if (!options.create_if_missing)
     if (auto there = check_is_data_directory(data_dir); !there) return there;
   const auto lock = lock_directory(env, data_dir);
-  if (!lock) return tl::unexpected(lock.error());
+  if (!lock) return std::unexpected(lock.error());
   // Unlocks also when we return early.
   const auto locked = std::make_shared<RocksdbDatabase>();
   locked->env = &env;
@@ -385,13 +386,13 @@ tl::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data
   locked->folder = data_dir;
 
   auto checked = check_before_writing(data_dir, options);
-  if (!checked) return tl::unexpected(checked.error());
+  if (!checked) return std::unexpected(checked.error());
   if (checked->mode == OpenMode::create && !options.create_if_missing)
-    return tl::unexpected("nothing was ever written to " + data_dir.string() +
-                          ": its first start was interrupted");
-  const auto make_acked = [&](const AckedBound& bound) -> tl::expected<void, std::string> {
+    return std::unexpected("nothing was ever written to " + data_dir.string() +
+                           ": its first start was interrupted");
+  const auto make_acked = [&](const AckedBound& bound) -> std::expected<void, std::string> {
     auto acked = AckedFile::create(acked_path(data_dir), bound, options.acked_sync_interval);
-    if (!acked) return tl::unexpected(acked.error());
+    if (!acked) return std::unexpected(acked.error());
     acked_ = std::move(*acked);
     return {};
   };
@@ -402,8 +403,8 @@ tl::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data
   }
   auto database = open_rocksdb(database_folder(data_dir), options, checked->mode, first_failure_);
   if (!database)
-    return tl::unexpected("can't open the database in " + data_dir.string() + ": " +
-                          database.error());
+    return std::unexpected("can't open the database in " + data_dir.string() + ": " +
+                           database.error());
   database_ = std::move(*database);
   database_->lock = std::exchange(locked->lock, nullptr);
   database_->folder = data_dir;
@@ -411,9 +412,9 @@ tl::expected<void, std::string> RocksdbStore::open_to_write(const fs::path& data
   // if its write had failed. RocksDB has synced it.
   const bool is_known = checked->redo && still_has(*database_, *checked->redo);
   auto redo = is_known ? *std::move(checked->redo) : read_redo(*database_);
-  if (redo.damage && !options.accept_loss) return tl::unexpected(*redo.damage);
+  if (redo.damage && !options.accept_loss) return std::unexpected(*redo.damage);
   auto start = start_of(*database_, redo);
-  if (!start) return tl::unexpected(start.error() + way_out(data_dir));
+  if (!start) return std::unexpected(start.error() + way_out(data_dir));
   behind_ = std::make_unique<WriteBehind>(*database_, redo.applied, options.write_behind);
   for (auto& step : start->steps) behind_->add(std::move(step.entries), step.done);
   if (!start->steps.empty()) behind_->flush_soon();
@@ -468,21 +469,21 @@ void RocksdbStore::check_place() const {
 
 // The operator accepts the loss of the damaged entries: everything before them goes to the tables,
 // and the mark behind them, so that they are never looked at again.
-tl::expected<void, std::string> RocksdbStore::pass_damage(RedoEnd end, RedoNumber last) {
+std::expected<void, std::string> RocksdbStore::pass_damage(RedoEnd end, RedoNumber last) {
   behind_.reset();  // writes them
   if (const auto failure = first_failure_->get())
-    return tl::unexpected("can't recover past the damage: " + *failure);
+    return std::unexpected("can't recover past the damage: " + *failure);
   end.number = last;
   rocksdb::WriteOptions synced;
   synced.sync = true;
   rocksdb::Status status = database_->flush();
   if (status.ok())
     status = database_->db->Put(synced, database_->redo, redo_key(0), encode_redo_end(end));
-  if (!status.ok()) return tl::unexpected("can't recover past the damage: " + status.ToString());
+  if (!status.ok()) return std::unexpected("can't recover past the damage: " + status.ToString());
   return {};
 }
 
-tl::expected<void, StorageError> RocksdbStore::write(const WriteBatch& batch) {
+std::expected<void, StorageError> RocksdbStore::write(const WriteBatch& batch) {
   return write_before(waiting_, batch, *this);
 }
 
@@ -490,9 +491,9 @@ void RocksdbStore::apply(std::string entries, RedoNumber done) {
   behind_->add(std::move(entries), done);
 }
 
-tl::expected<RedoNumber, StorageError> RocksdbStore::log(
+std::expected<RedoNumber, StorageError> RocksdbStore::log(
     const std::string& record, const std::optional<NewestRecord>& newest) {
-  const auto unavailable = tl::unexpected(StorageError::unavailable);
+  const auto unavailable = std::unexpected(StorageError::unavailable);
   if (first_failure_->happened()) return unavailable;
   rocksdb::WriteOptions options;
   options.sync = syncs_;
@@ -517,9 +518,9 @@ tl::expected<RedoNumber, StorageError> RocksdbStore::log(
   return redo_number_;
 }
 
-tl::expected<std::optional<std::string>, StorageError> RocksdbStore::get(Family family,
-                                                                         std::string_view key,
-                                                                         Reach reach) const {
+std::expected<std::optional<std::string>, StorageError> RocksdbStore::get(Family family,
+                                                                          std::string_view key,
+                                                                          Reach reach) const {
   auto overlay = overlay_;
   std::optional<SnapshotCache::Mark> missed_at;
   if (behind_ && WriteBehind::is_at_hand(family)) {
@@ -530,7 +531,7 @@ tl::expected<std::optional<std::string>, StorageError> RocksdbStore::get(Family 
   if (missed_at) {
     if (auto waiting = behind_->find_waiting_snapshot(key)) return *std::move(waiting);
   } else if (behind_ && reach == Reach::memory) {
-    if (behind_->may_change(family, key)) return tl::unexpected(StorageError::not_in_memory);
+    if (behind_->may_change(family, key)) return std::unexpected(StorageError::not_in_memory);
   } else if (behind_) {
     // One key needs no standstill: it is changed whole.
     overlay = behind_->catch_up_with(family, key).overlay;

@@ -99,17 +99,17 @@ struct BackupMade {
 class RocksdbStore final : public Store {
  public:
   // Cuts a torn tail. Refuses, and changes nothing, when an acknowledged write is missing.
-  static tl::expected<std::unique_ptr<RocksdbStore>, std::string> open(
+  static std::expected<std::unique_ptr<RocksdbStore>, std::string> open(
       const std::filesystem::path& data_dir, const RocksdbOptions& options = {});
   // Cursors and moments may outlive the store; the directory stays locked until the last is gone.
   ~RocksdbStore() override;
 
-  tl::expected<void, StorageError> write(const WriteBatch& batch) override;
-  tl::expected<RedoNumber, StorageError> log(const std::string& record,
-                                             const std::optional<NewestRecord>& newest) override;
+  std::expected<void, StorageError> write(const WriteBatch& batch) override;
+  std::expected<RedoNumber, StorageError> log(const std::string& record,
+                                              const std::optional<NewestRecord>& newest) override;
   void apply(std::string entries, RedoNumber done) override;
   std::vector<WaitingRecord> take_waiting() override { return std::exchange(waiting_, {}); }
-  tl::expected<std::optional<std::string>, StorageError> get(
+  std::expected<std::optional<std::string>, StorageError> get(
       Family family, std::string_view key, Reach reach = Reach::disk) const override;
   std::unique_ptr<Cursor> scan(Family family, KeyRange range,
                                Reach reach = Reach::disk) const override;
@@ -142,37 +142,37 @@ class RocksdbStore final : public Store {
   // removed, but never one that holds more than every newer one: whoever backs up two directories
   // into one folder, or one that was set back, must not lose good backups by it. Fails, and
   // removes none, when a table that it copies is damaged. Any thread.
-  [[nodiscard]] tl::expected<BackupMade, std::string> backup(const std::filesystem::path& dest,
-                                                             unsigned kept_max = 7) const;
+  [[nodiscard]] std::expected<BackupMade, std::string> backup(const std::filesystem::path& dest,
+                                                              unsigned kept_max = 7) const;
   // Oldest first. Changes nothing.
-  [[nodiscard]] static tl::expected<std::vector<BackupInfo>, std::string> backups_in(
+  [[nodiscard]] static std::expected<std::vector<BackupInfo>, std::string> backups_in(
       const std::filesystem::path& backups);
   // Of this journal alone: others may back up into the same folder. The last, whatever its time is,
   // which may be of a clock that was wrong.
   [[nodiscard]] std::optional<BackupInfo> newest_backup_in(
       const std::filesystem::path& backups) const;
-  [[nodiscard]] static tl::expected<void, std::string> remove_backup(
+  [[nodiscard]] static std::expected<void, std::string> remove_backup(
       const std::filesystem::path& backups, std::uint32_t number);
   // What a restored store needs before anybody serves it. Null: begin_after_restore().
-  using Begin = std::function<tl::expected<void, std::string>(Store&)>;
+  using Begin = std::function<std::expected<void, std::string>(Store&)>;
   // Makes a data directory of a backup, and tells which it was. nullopt: the newest, if it is whole
   // and all are of one origin. `data_dir` must not exist or be empty; it is as before when this
   // fails.
-  [[nodiscard]] static tl::expected<BackupInfo, std::string> restore(
+  [[nodiscard]] static std::expected<BackupInfo, std::string> restore(
       const std::filesystem::path& backups, const std::filesystem::path& data_dir,
       std::optional<std::uint32_t> number = std::nullopt, const Begin& begin = {});
   // Replaces the store in `data_dir` with the closed one in `source`, on the same file system, and
   // removes `source`. Repeat it after a crash; it does nothing once `source` is gone.
-  [[nodiscard]] static tl::expected<void, std::string> replace(
+  [[nodiscard]] static std::expected<void, std::string> replace(
       const std::filesystem::path& data_dir, const std::filesystem::path& source);
 
  private:
   RocksdbStore();
-  tl::expected<void, std::string> open_to_read(const std::filesystem::path& data_dir,
-                                               const RocksdbOptions& options);
-  tl::expected<void, std::string> open_to_write(const std::filesystem::path& data_dir,
+  std::expected<void, std::string> open_to_read(const std::filesystem::path& data_dir,
                                                 const RocksdbOptions& options);
-  tl::expected<void, std::string> pass_damage(RedoEnd end, std::uint64_t last);
+  std::expected<void, std::string> open_to_write(const std::filesystem::path& data_dir,
+                                                 const RocksdbOptions& options);
+  std::expected<void, std::string> pass_damage(RedoEnd end, std::uint64_t last);
 
   void fail_for_place(const std::string& missing) const;
 

@@ -136,46 +136,46 @@ PlaceAside::~PlaceAside() {
 }
 
 // By the directory itself, so that no file of ours is left in somebody else's.
-tl::expected<void, std::string> PlaceAside::lock() {
+std::expected<void, std::string> PlaceAside::lock() {
   lock_ = ::open(data_dir_.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (lock_ < 0)
-    return tl::unexpected("can't open the data directory " + data_dir_.string() + ": " +
-                          std::strerror(errno));
+    return std::unexpected("can't open the data directory " + data_dir_.string() + ": " +
+                           std::strerror(errno));
   // Some file systems of a network lock no directories.
   if (::flock(lock_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
-    return tl::unexpected("another command is creating a store in " + data_dir_.string());
+    return std::unexpected("another command is creating a store in " + data_dir_.string());
   return {};
 }
 
-tl::expected<std::unique_ptr<PlaceAside>, std::string> PlaceAside::make(const fs::path& data_dir,
-                                                                        std::uint64_t bytes) {
+std::expected<std::unique_ptr<PlaceAside>, std::string> PlaceAside::make(const fs::path& data_dir,
+                                                                         std::uint64_t bytes) {
   if (auto fault = fault_of_new_store(data_dir); !fault.empty())
-    return tl::unexpected(std::move(fault));
+    return std::unexpected(std::move(fault));
   std::unique_ptr<PlaceAside> place{new PlaceAside{data_dir}};
   std::error_code failed;
   fs::create_directories(data_dir, failed);
   if (failed)
-    return tl::unexpected("can't create the data directory " + data_dir.string() + ": " +
-                          failed.message());
-  if (auto locked = place->lock(); !locked) return tl::unexpected(std::move(locked.error()));
+    return std::unexpected("can't create the data directory " + data_dir.string() + ": " +
+                           failed.message());
+  if (auto locked = place->lock(); !locked) return std::unexpected(std::move(locked.error()));
   if (is_left_over(data_dir, place->path_))
     for (const fs::path& left :
          {place->path_, fs::path{database_folder(data_dir)}, data_dir / "lock"})
       fs::remove_all(left, failed);
   if (!has_only(data_dir, may_precede_a_store))
-    return tl::unexpected("the data directory " + data_dir.string() +
-                          " must be empty: nothing is ever overwritten");
+    return std::unexpected("the data directory " + data_dir.string() +
+                           " must be empty: nothing is ever overwritten");
   place->unfinished_->add(place->path_);
   place->unfinished_->remove_unless_completed();
   if (auto fault = fault_of_room(data_dir, bytes); !fault.empty())
-    return tl::unexpected("can't create a store in " + data_dir.string() + ": " + fault);
+    return std::unexpected("can't create a store in " + data_dir.string() + ": " + fault);
   fs::create_directory(place->path_, failed);
   if (failed)
-    return tl::unexpected("can't create " + place->path_.string() + ": " + failed.message());
+    return std::unexpected("can't create " + place->path_.string() + ": " + failed.message());
   return place;
 }
 
-tl::expected<void, std::string> PlaceAside::move_up() {
+std::expected<void, std::string> PlaceAside::move_up() {
   leave_to_owner(data_dir_);
   std::error_code failed;
   if (fs::exists(path_ / "jwt_key", failed)) {
@@ -186,10 +186,10 @@ tl::expected<void, std::string> PlaceAside::move_up() {
   // Last: what is cut short has no bound and can't be opened.
   if (!failed) fs::rename(acked_path(path_), acked_path(data_dir_), failed);
   if (failed)
-    return tl::unexpected("can't move the store into place from " + path_.string() + ": " +
-                          failed.message());
+    return std::unexpected("can't move the store into place from " + path_.string() + ": " +
+                           failed.message());
   if (::fsync(lock_) != 0)
-    return tl::unexpected("can't sync " + data_dir_.string() + ": " + std::strerror(errno));
+    return std::unexpected("can't sync " + data_dir_.string() + ": " + std::strerror(errno));
   unfinished_->completed();
   fs::remove_all(path_, failed);
   return {};

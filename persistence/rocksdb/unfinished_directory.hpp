@@ -3,12 +3,12 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <filesystem>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 namespace usher {
@@ -61,7 +61,7 @@ class PlaceAside {
  public:
   // Nothing else may be in `data_dir`, and one process at a time makes a store there. `bytes`:
   // about so many will be written, for which there must be room.
-  static tl::expected<std::unique_ptr<PlaceAside>, std::string> make(
+  static std::expected<std::unique_ptr<PlaceAside>, std::string> make(
       const std::filesystem::path& data_dir, std::uint64_t bytes);
   // After everything that has the store open is gone.
   ~PlaceAside();
@@ -71,11 +71,11 @@ class PlaceAside {
   [[nodiscard]] const std::filesystem::path& path() const { return path_; }
   // The store, and the key beside it if there is one. It is whole: nothing has to follow that makes
   // it usable. Nobody has it open.
-  [[nodiscard]] tl::expected<void, std::string> move_up();
+  [[nodiscard]] std::expected<void, std::string> move_up();
 
  private:
   explicit PlaceAside(std::filesystem::path data_dir);
-  [[nodiscard]] tl::expected<void, std::string> lock();
+  [[nodiscard]] std::expected<void, std::string> lock();
 
   const std::filesystem::path data_dir_;
   const std::filesystem::path path_;

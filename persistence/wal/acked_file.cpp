@@ -18,8 +18,8 @@ constexpr std::size_t slot_bytes = 8 + 8 + 8 + 8 + 2 + 8 + 4;
 constexpr std::size_t slot_distance = 4096;  // a page each: one torn page damages one slot
 constexpr std::size_t slot_count = 2;
 
-tl::unexpected<std::string> failed_call(const char* what) {
-  return tl::unexpected(std::string{what} + ": " + std::strerror(errno));
+std::unexpected<std::string> failed_call(const char* what) {
+  return std::unexpected(std::string{what} + ": " + std::strerror(errno));
 }
 
 }  // namespace
@@ -45,21 +45,21 @@ std::optional<std::pair<std::uint64_t, AckedBound>> decode_slot(std::string_view
   return std::pair{generation, bound};
 }
 
-tl::expected<AckedBound, std::string> read_acked(const std::filesystem::path& path) {
+std::expected<AckedBound, std::string> read_acked(const std::filesystem::path& path) {
   const auto bytes = read_file(path);
   if (!bytes && bytes.error() == std::errc::no_such_file_or_directory)
-    return tl::unexpected<std::string>("is missing");
-  if (!bytes) return tl::unexpected("can't be read (" + bytes.error().message() + ")");
+    return std::unexpected<std::string>("is missing");
+  if (!bytes) return std::unexpected("can't be read (" + bytes.error().message() + ")");
   std::optional<std::pair<std::uint64_t, AckedBound>> newer;
   for (std::size_t i = 0; i < slot_count && i * slot_distance < bytes->size(); ++i) {
     const auto slot = decode_slot(std::string_view{*bytes}.substr(i * slot_distance));
     if (slot && (!newer || slot->first > newer->first)) newer = slot;
   }
-  if (!newer) return tl::unexpected<std::string>("is damaged");
+  if (!newer) return std::unexpected<std::string>("is damaged");
   return newer->second;
 }
 
-tl::expected<std::unique_ptr<AckedFile>, std::string> AckedFile::create(
+std::expected<std::unique_ptr<AckedFile>, std::string> AckedFile::create(
     const std::filesystem::path& path, const AckedBound& bound,
     std::chrono::milliseconds sync_interval) {
   const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644);
@@ -69,7 +69,7 @@ tl::expected<std::unique_ptr<AckedFile>, std::string> AckedFile::create(
   if ((errno = ::posix_fallocate(file, 0, slot_count * slot_distance)) != 0)
     return failed_call("can't allocate the acknowledged position file");
   const auto written = acked->write_both_and_sync();
-  if (!written) return tl::unexpected(written.error());
+  if (!written) return std::unexpected(written.error());
   const int directory = ::open(path.parent_path().c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   const bool synced = directory >= 0 && ::fsync(directory) == 0;
   if (directory >= 0) ::close(directory);
@@ -89,14 +89,15 @@ AckedFile::~AckedFile() {
   ::close(file_);
 }
 
-tl::expected<void, std::string> AckedFile::record(const AckedBound& bound) {
+std::expected<void, std::string> AckedFile::record(const AckedBound& bound) {
   const auto written = write_slot(generation_ + 1, bound);
   if (!written) return written;
   ++generation_;
   const std::lock_guard lock{mutex_};
   bound_ = bound;
   dirty_ = true;
-  if (sync_failed_) return tl::unexpected<std::string>("can't sync the acknowledged position file");
+  if (sync_failed_)
+    return std::unexpected<std::string>("can't sync the acknowledged position file");
   return {};
 }
 
@@ -105,8 +106,8 @@ AckedBound AckedFile::bound() const {
   return bound_;
 }
 
-tl::expected<void, std::string> AckedFile::write_slot(std::uint64_t generation,
-                                                      const AckedBound& bound) {
+std::expected<void, std::string> AckedFile::write_slot(std::uint64_t generation,
+                                                       const AckedBound& bound) {
   const std::string slot = encode_slot(generation, bound);
   const auto at = static_cast<off_t>(generation % slot_count * slot_distance);
   if (::pwrite(file_, slot.data(), slot.size(), at) != static_cast<ssize_t>(slot.size()))
@@ -115,7 +116,7 @@ tl::expected<void, std::string> AckedFile::write_slot(std::uint64_t generation,
 }
 
 // Both slots say the same while nobody writes: then damage to one loses nothing.
-tl::expected<void, std::string> AckedFile::write_both_and_sync() {
+std::expected<void, std::string> AckedFile::write_both_and_sync() {
   for (std::size_t i = 0; i < slot_count; ++i) {
     const auto written = write_slot(generation_ + 1, bound_);
     if (!written) return written;

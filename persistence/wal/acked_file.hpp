@@ -9,6 +9,7 @@
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
+#include <expected>
 #include <filesystem>
 #include <memory>
 #include <mutex>
@@ -16,7 +17,6 @@
 #include <string>
 #include <string_view>
 #include <thread>
-#include <tl/expected.hpp>
 
 #include "persistence/files/file_place.hpp"
 #include "persistence/store.hpp"
@@ -37,12 +37,12 @@ struct AckedBound {
 
 // The newer of the slots that are intact. An error is to stand behind the file's name: "is
 // missing".
-[[nodiscard]] tl::expected<AckedBound, std::string> read_acked(const std::filesystem::path& path);
+[[nodiscard]] std::expected<AckedBound, std::string> read_acked(const std::filesystem::path& path);
 
 class AckedFile {
  public:
   // Makes or overwrites the file: both slots, synced, and its entry in the directory too.
-  static tl::expected<std::unique_ptr<AckedFile>, std::string> create(
+  static std::expected<std::unique_ptr<AckedFile>, std::string> create(
       const std::filesystem::path& path, const AckedBound& bound,
       std::chrono::milliseconds sync_interval);
   ~AckedFile();  // writes both slots and syncs them
@@ -50,7 +50,7 @@ class AckedFile {
   AckedFile& operator=(const AckedFile&) = delete;
 
   // The bound survives the process when this returns. One thread at a time.
-  [[nodiscard]] tl::expected<void, std::string> record(const AckedBound& bound);
+  [[nodiscard]] std::expected<void, std::string> record(const AckedBound& bound);
   [[nodiscard]] AckedBound bound() const;
   // Whether the file is still there under its name. Any thread.
   [[nodiscard]] bool is_in_place() const { return place_.is_in_place(); }
@@ -58,8 +58,8 @@ class AckedFile {
  private:
   AckedFile(int file, FilePlace place, const AckedBound& bound)
       : file_(file), place_(std::move(place)), bound_(bound) {}
-  tl::expected<void, std::string> write_slot(std::uint64_t generation, const AckedBound& bound);
-  tl::expected<void, std::string> write_both_and_sync();
+  std::expected<void, std::string> write_slot(std::uint64_t generation, const AckedBound& bound);
+  std::expected<void, std::string> write_both_and_sync();
   void sync_periodically(const std::stop_token& stop, std::chrono::milliseconds interval);
 
   int file_;

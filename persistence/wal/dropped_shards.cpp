@@ -11,13 +11,13 @@ std::vector<std::string> meta_keys_of(ShardNumber shard) {
           keys::underived(shard)};
 }
 
-tl::expected<ShardSet, StorageError> shards_held_by(const Store& store) {
+std::expected<ShardSet, StorageError> shards_held_by(const Store& store) {
   const auto count = Journal::stored_shard_count(store);
-  if (!count) return tl::unexpected(StorageError::corrupt);
+  if (!count) return std::unexpected(StorageError::corrupt);
   ShardSet held;
   for (ShardNumber shard = 0; shard < count->value_or(0); ++shard) {
     const auto tombstone = store.get(Family::meta, keys::tombstone(shard));
-    if (!tombstone) return tl::unexpected(tombstone.error());
+    if (!tombstone) return std::unexpected(tombstone.error());
     if (!*tombstone) held.push_back(shard);
   }
   return held;

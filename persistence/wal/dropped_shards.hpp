@@ -3,9 +3,9 @@
 #pragma once
 
 #include <array>
+#include <expected>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "persistence/journal.hpp"
@@ -24,7 +24,7 @@ inline constexpr std::array families_by_shard{Family::journal, Family::streams, 
 [[nodiscard]] std::vector<std::string> meta_keys_of(ShardNumber shard);
 
 // The shards without a tombstone. Empty if the store has no format yet.
-[[nodiscard]] tl::expected<ShardSet, StorageError> shards_held_by(const Store& store);
+[[nodiscard]] std::expected<ShardSet, StorageError> shards_held_by(const Store& store);
 
 [[nodiscard]] bool has_shard(const ShardSet& shards, std::uint64_t shard);
 // "0-21, 40", or "none".

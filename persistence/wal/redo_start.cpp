@@ -169,18 +169,18 @@ RedoStart plan_start(RedoNumber applied, std::uint64_t feed_end, std::vector<std
   return start;
 }
 
-tl::expected<void, StorageError> write_before(std::vector<WaitingRecord>& waiting,
-                                              const WriteBatch& batch, Store& store) {
+std::expected<void, StorageError> write_before(std::vector<WaitingRecord>& waiting,
+                                               const WriteBatch& batch, Store& store) {
   std::string record = encode_redo(batch);
   const auto logged = store.log(record, batch.newest);
-  if (!logged) return tl::unexpected(logged.error());
+  if (!logged) return std::unexpected(logged.error());
   if (!waiting.empty()) {
     std::vector<LoggedEntry> entries;
     for (const WaitingRecord& each : waiting)
       for (const LoggedEntry& entry : read_logged_entries(each.record)) entries.push_back(entry);
     std::string again = encode_committed(std::nullopt, entries, {});
     const auto number = store.log(again, std::nullopt);
-    if (!number) return tl::unexpected(number.error());
+    if (!number) return std::unexpected(number.error());
     waiting = {{*number, std::move(again)}};
   }
   store.apply(std::move(record), *logged);

@@ -12,10 +12,10 @@
 // have.
 #pragma once
 
+#include <expected>
 #include <functional>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "persistence/wal/redo.hpp"
@@ -41,7 +41,7 @@ struct RedoStart {
 // Store::write, of a store in whose log this waits. That goes behind the batch: the log forgets
 // what was written up to there, but not what others count on; and no start makes the batch again
 // when something behind it is applied.
-[[nodiscard]] tl::expected<void, StorageError> write_before(std::vector<WaitingRecord>& waiting,
-                                                            const WriteBatch& batch, Store& store);
+[[nodiscard]] std::expected<void, StorageError> write_before(std::vector<WaitingRecord>& waiting,
+                                                             const WriteBatch& batch, Store& store);
 
 }  // namespace usher

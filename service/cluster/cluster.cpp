@@ -37,8 +37,8 @@ constexpr std::chrono::milliseconds knock_pause{500};  // at each node
 constexpr DurationMs pause_ms_on_one_machine = 1'000;
 constexpr DurationMs pause_ms_between_machines = 5'000;
 
-tl::expected<NodeNumber, std::string> own_place(const ClusterOptions& cluster,
-                                                const fs::path& data) {
+std::expected<NodeNumber, std::string> own_place(const ClusterOptions& cluster,
+                                                 const fs::path& data) {
   if (cluster.node != 0) return static_cast<NodeNumber>(cluster.node);
   auto found = find_own_place(cluster.first_nodes, cluster.listen);
   if (found) return found;
@@ -113,10 +113,10 @@ fs::path mark_of_damage(const fs::path& data) { return data / "damaged"; }
 // Left by one that has heard of more of its store than it has.
 fs::path mark_of_old_copy(const fs::path& data) { return data / "old-copy"; }
 
-tl::expected<void, std::string> check_is_no_old_copy(const fs::path& data) {
+std::expected<void, std::string> check_is_no_old_copy(const fs::path& data) {
   const fs::path mark = mark_of_old_copy(data);
   if (std::error_code ignored; !fs::exists(mark, ignored)) return {};
-  return tl::unexpected(
+  return std::unexpected(
       "an earlier start found that this data directory is an old copy. Keep a copy of it first: "
       "it may hold writes that exist nowhere else. Start with an empty one and "
       "run `usher cluster replace`. If the current data was put back, or this is the best "
@@ -125,29 +125,29 @@ tl::expected<void, std::string> check_is_no_old_copy(const fs::path& data) {
 }
 
 // Else it would lead again, fail again and end again, as often as it is started.
-tl::expected<void, std::string> check_is_mended(const fs::path& data, const Store& store) {
+std::expected<void, std::string> check_is_mended(const fs::path& data, const Store& store) {
   const fs::path mark = mark_of_damage(data);
   if (std::error_code ignored; !fs::exists(mark, ignored)) return {};
   const auto damage = store.damage();
   if (!damage) return remove_file(mark);
-  return tl::unexpected("the data of this node is damaged: " + *damage +
-                        ". Start it with an empty data directory and run `usher cluster replace`. "
-                        "If the quorum depends on this node, remove " +
-                        mark.string() + " to serve the data that is still readable");
+  return std::unexpected("the data of this node is damaged: " + *damage +
+                         ". Start it with an empty data directory and run `usher cluster replace`. "
+                         "If the quorum depends on this node, remove " +
+                         mark.string() + " to serve the data that is still readable");
 }
 
 // As the directory has it; a directory that has none is new to clusters.
-tl::expected<Membership, std::string> membership_of(const fs::path& data, const std::string& name,
-                                                    NodeNumber self, std::size_t nodes) {
+std::expected<Membership, std::string> membership_of(const fs::path& data, const std::string& name,
+                                                     NodeNumber self, std::size_t nodes) {
   const auto stored = read_membership(data);
-  if (!stored) return tl::unexpected(stored.error());
+  if (!stored) return std::unexpected(stored.error());
   Membership membership{name, self, {new_store_id(), Phase::unfounded, {}, {}}};
   if (!*stored) return membership;
-  if (is_removed(**stored)) return tl::unexpected(words_for_removed((*stored)->node));
+  if (is_removed(**stored)) return std::unexpected(words_for_removed((*stored)->node));
   const bool is_free = (*stored)->standing.phase == Phase::unfounded;
   if (!is_free && ((*stored)->cluster != name || (*stored)->node != self ||
                    (*stored)->standing.stores.size() != nodes))
-    return tl::unexpected(
+    return std::unexpected(
         "this data directory belongs to node " + std::to_string((*stored)->node) + " of " +
         std::to_string((*stored)->standing.stores.size()) + " of the cluster " +
         (*stored)->cluster + ", but [cluster] configures node " + std::to_string(self) + " of " +
@@ -189,25 +189,25 @@ void warn_of_unadvertised_port(const ClusterOptions& cluster, NodeNumber self) {
 }
 
 // Of a node that comes into a cluster that runs: waits until an operator has added it.
-tl::expected<Membership, std::string> join(const ClusterOptions& cluster, const fs::path& data,
-                                           const std::string& contents,
-                                           const std::vector<Agreement>& agreements) {
+std::expected<Membership, std::string> join(const ClusterOptions& cluster, const fs::path& data,
+                                            const std::string& contents,
+                                            const std::vector<Agreement>& agreements) {
   const auto stored = read_membership(data);
-  if (!stored) return tl::unexpected(stored.error());
+  if (!stored) return std::unexpected(stored.error());
   if (*stored && (*stored)->standing.phase == Phase::founded) {
-    if (is_removed(**stored)) return tl::unexpected(words_for_removed((*stored)->node));
+    if (is_removed(**stored)) return std::unexpected(words_for_removed((*stored)->node));
     if ((*stored)->cluster == cluster.name) return **stored;
-    return tl::unexpected("this data directory belongs to the cluster " + (*stored)->cluster +
-                          ", but cluster.name is " + cluster.name);
+    return std::unexpected("this data directory belongs to the cluster " + (*stored)->cluster +
+                           ", but cluster.name is " + cluster.name);
   }
   if (!contents.empty())
-    return tl::unexpected(std::string{
+    return std::unexpected(std::string{
         "this data directory holds data, but a joining node must start with an empty one"});
   const StoreId store = *stored ? (*stored)->standing.store : new_store_id();
   Membership membership{cluster.name, 0, {store, Phase::unfounded, {}, {}}};
   // Before anybody hears of this store.
   if (const auto kept = write_membership(data, membership); !kept)
-    return tl::unexpected(kept.error());
+    return std::unexpected(kept.error());
   Knock asked{{}, cluster.key, {}};
   asked.greeting.version = version_of(cluster);
   asked.greeting.cluster = cluster.name;
@@ -235,7 +235,7 @@ tl::expected<Membership, std::string> join(const ClusterOptions& cluster, const 
     }
     if (said.insert(answer.error()).second) log::warn(answer.error());
     const auto pause = knock_pause / static_cast<int>(nodes.size());
-    if (cluster.is_over && cluster.is_over(pause)) return tl::unexpected(std::string{});
+    if (cluster.is_over && cluster.is_over(pause)) return std::unexpected(std::string{});
     if (!cluster.is_over) std::this_thread::sleep_for(pause);
   }
 }
@@ -248,7 +248,7 @@ std::uint32_t history_of(const Standing& standing) {
   return std::max<std::uint32_t>(crc32c(stores.view()), 1);
 }
 
-tl::expected<std::shared_ptr<consensus::ConsensusCore>, std::string> make_core(
+std::expected<std::shared_ptr<consensus::ConsensusCore>, std::string> make_core(
     const ClusterOptions& cluster) {
   consensus::CoreConfig options;
   std::random_device device;
@@ -260,7 +260,7 @@ tl::expected<std::shared_ptr<consensus::ConsensusCore>, std::string> make_core(
     log::stop();
   };
   auto core = consensus::make_core(consensus::CoreKind::cluster, std::move(options));
-  if (!core) return tl::unexpected(core.error());
+  if (!core) return std::unexpected(core.error());
   return std::shared_ptr{*std::move(core)};
 }
 
@@ -331,31 +331,31 @@ std::optional<std::string> why_not_alone(const fs::path& data) {
          "peers never see. To leave the cluster, restore a backup into a new directory";
 }
 
-tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
+std::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
     caf::actor_system& system, const ClusterOptions& cluster, const fs::path& data,
     const Journal& journal, std::vector<Agreement> agreements) {
   auto usable =
       check_is_no_old_copy(data).and_then([&] { return check_is_mended(data, journal.store()); });
-  if (!usable) return tl::unexpected(std::move(usable.error()));
+  if (!usable) return std::unexpected(std::move(usable.error()));
   std::unique_ptr<ClusterPart> part{new ClusterPart};
   auto core = make_core(cluster);  // before an operator adds a node that can't take part
-  if (!core) return tl::unexpected(core.error());
+  if (!core) return std::unexpected(core.error());
   part->core_ = *std::move(core);
   const std::string contents = contents_of(journal);
   agreements.push_back({"journal.shard_count", std::to_string(journal.shard_count())});
-  tl::expected<Membership, std::string> membership;
+  std::expected<Membership, std::string> membership;
   if (cluster.join.empty()) {
     const auto self = own_place(cluster, data);
-    if (!self) return tl::unexpected(self.error());
+    if (!self) return std::unexpected(self.error());
     membership = membership_of(data, cluster.name, *self, cluster.first_nodes.size());
   } else {
     membership = join(cluster, data, contents, agreements);
   }
-  if (!membership) return tl::unexpected(membership.error());
+  if (!membership) return std::unexpected(membership.error());
   part->version_ = version_of(cluster);
   part->processor_use_ = ProcessorUse{cluster.processors};
   if (auto why = why_too_old(name_of(membership->node), part->version_, membership->standing))
-    return tl::unexpected(*std::move(why));
+    return std::unexpected(*std::move(why));
   cluster_version = membership->standing.version;
   part->self_ = membership->node;
   part->first_nodes_ = static_cast<NodeNumber>(
@@ -368,7 +368,7 @@ tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
   part->comparison_.emplace(cluster.compare_every_ms);
   // Before anybody hears of this store.
   if (const auto kept = write_membership(data, *membership); !kept)
-    return tl::unexpected(kept.error());
+    return std::unexpected(kept.error());
 
   part->history_ = history_of(membership->standing);
 
@@ -431,14 +431,14 @@ tl::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
   options.pause_ms_max =
       are_on_one_machine(others) ? pause_ms_on_one_machine : pause_ms_between_machines;
   auto links = Links::open(system, std::move(options));
-  if (!links) return tl::unexpected(links.error() + " (cluster.listen, cluster.first_nodes)");
+  if (!links) return std::unexpected(links.error() + " (cluster.listen, cluster.first_nodes)");
   part->links_ = *std::move(links);
   return part;
 }
 
 Cluster ClusterPart::members() const { return {self_, first_nodes_, links_.get()}; }
 
-bool ClusterPart::has(const tl::expected<void, std::string>& kept) {
+bool ClusterPart::has(const std::expected<void, std::string>& kept) {
   if (kept) return true;
   log::error("failed to persist cluster state", {{"why", kept.error()}});
   has_failed_.store(true);
@@ -465,7 +465,7 @@ void ClusterPart::close() {
 bool ClusterPart::begin_start(const Runtime& runtime) {
   has_started_ = true;
   auto past = read_past(data_);
-  if (!past) return has(tl::unexpected(past.error()));
+  if (!past) return has(std::unexpected(past.error()));
   NodeStores stores;
   stores.cluster = links_->standing().stores.front();
   stores.replicas = [links = links_.get()] { return replicas_of(links->standing()); };
@@ -573,27 +573,27 @@ std::vector<std::size_t> ClusterPart::votes_in_all() const {
   return usher::votes_in_all(shown_, are_there);
 }
 
-tl::expected<NodePlace, std::string> take_place(const ClusterOptions& options,
-                                                std::size_t scheduler_threads, const fs::path& data,
-                                                const Journal& journal,
-                                                std::vector<Agreement> agreements) {
+std::expected<NodePlace, std::string> take_place(const ClusterOptions& options,
+                                                 std::size_t scheduler_threads,
+                                                 const fs::path& data, const Journal& journal,
+                                                 std::vector<Agreement> agreements) {
   if (const auto stored = read_membership(data);
       !journal.holds_all() && stored && (!*stored || (*stored)->standing.phase != Phase::founded))
-    return tl::unexpected(std::string{
+    return std::unexpected(std::string{
         "this data directory holds only some shards and has lost its cluster membership: start "
         "with an empty one and run `usher cluster replace`, or restore a backup"});
   if (!options.is_on()) {
-    if (auto why = why_not_alone(data)) return tl::unexpected(*std::move(why));
+    if (auto why = why_not_alone(data)) return std::unexpected(*std::move(why));
     return NodePlace{std::make_unique<ActorThreads>(scheduler_threads), nullptr};
   }
   if (options.key.empty())
-    return tl::unexpected(std::string{"JWT_KEY must be set to the same value on all nodes"});
+    return std::unexpected(std::string{"JWT_KEY must be set to the same value on all nodes"});
   if (const auto faults = faults_of(options, data); !faults.empty())
-    return tl::unexpected(std::string{faults.front().option} + " = " + faults.front().value + ": " +
-                          faults.front().why);
+    return std::unexpected(std::string{faults.front().option} + " = " + faults.front().value +
+                           ": " + faults.front().why);
   NodePlace place{std::make_unique<ActorThreads>(scheduler_threads, load_links), nullptr};
   auto part = ClusterPart::open(place.system(), options, data, journal, std::move(agreements));
-  if (!part) return tl::unexpected(std::move(part.error()));
+  if (!part) return std::unexpected(std::move(part.error()));
   place.cluster = *std::move(part);
   return place;
 }

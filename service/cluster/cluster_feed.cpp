@@ -65,7 +65,7 @@ void ClusterFeed::read(LogPosition after, std::size_t limit, const std::string& 
                        Callback<LogPage> done) {
   auto check = [this, after, done = std::move(done)](Answered<LogPage> page) {
     if (page && !is_at_or_before(after, page->ends))
-      return done(tl::unexpected(Refusal{rejections::not_found, 0, {}}));
+      return done(std::unexpected(Refusal{rejections::not_found, 0, {}}));
     if (page) {
       const std::lock_guard lock{mutex_};
       if (!polled_) polled_.emplace(records_before(page->ends) * format_.numbers_per_record);
@@ -149,7 +149,7 @@ void ClusterFeed::seek(http::OpenStream stream, const std::string& cursor,
                        Callback<http::OpenStream> done) const {
   tail_.catch_up([this, stream = std::move(stream), cursor,
                   done = std::move(done)](const Answered<LogPosition>& end) mutable {
-    if (!end) return done(tl::unexpected(end.error()));
+    if (!end) return done(std::unexpected(end.error()));
     const auto seen = position_of(cursor);
     const bool resumes = seen && is_at_or_before(*seen, *end);
     stream.after.reset();

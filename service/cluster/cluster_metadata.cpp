@@ -79,7 +79,7 @@ std::optional<std::string> ClusterPart::why_not_change(const NodeChange& change)
 
 void ClusterPart::change(const NodeChange& change, Links::Done done) {
   if (auto why = why_not_change(change))
-    return done(tl::unexpected(Refusal{Failure::unavailable, 0, *std::move(why)}));
+    return done(std::unexpected(Refusal{Failure::unavailable, 0, *std::move(why)}));
   links_->change(change, [this, what = change.what, done = std::move(done)](auto changed) {
     if (changed && what == NodeChange::What::replace) {  // what was shown was of the lost disk
       const std::lock_guard lock{mutex_};

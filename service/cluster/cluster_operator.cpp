@@ -51,53 +51,53 @@ std::optional<std::string> ClusterPart::why_not_force(const Runtime& runtime) co
   return std::nullopt;
 }
 
-tl::expected<std::string, std::string> ClusterPart::force_bootstrap(std::string loss,
-                                                                    bool accepts_loss) {
+std::expected<std::string, std::string> ClusterPart::force_bootstrap(std::string loss,
+                                                                     bool accepts_loss) {
   if (const NodeNumber caller = links_->missed_by())
-    return tl::unexpected(name_of(caller) +
-                          " of the previous cluster has contacted this node: stop all previous "
-                          "nodes and restart this one first");
+    return std::unexpected(name_of(caller) +
+                           " of the previous cluster has contacted this node: stop all previous "
+                           "nodes and restart this one first");
   if (!accepts_loss)
-    return tl::unexpected(loss +
-                          ". If all other nodes of the previous cluster are permanently stopped, "
-                          "confirm with --accept-loss");
+    return std::unexpected(loss +
+                           ". If all other nodes of the previous cluster are permanently stopped, "
+                           "confirm with --accept-loss");
   log::warn("an operator allowed a smaller cluster to bootstrap from this data", {{"loss", loss}});
   links_->allow_bootstrap();
   return loss;
 }
 
-tl::expected<std::string, std::string> ClusterPart::force(const Runtime& runtime,
-                                                          bool accepts_loss) {
+std::expected<std::string, std::string> ClusterPart::force(const Runtime& runtime,
+                                                           bool accepts_loss) {
   const std::lock_guard lock{forcing_};
   std::string loss = what_may_be_lost(self_, runtime.journal);
   if (is_forced_) return loss;
   if (links_->is_bootstrap_held()) return force_bootstrap(loss, accepts_loss);
-  if (auto why = why_not_force(runtime)) return tl::unexpected(*std::move(why));
+  if (auto why = why_not_force(runtime)) return std::unexpected(*std::move(why));
   std::optional<SalvagePlan> plan;
   if (needs_collecting(runtime)) {
     auto planned = plan_salvage(runtime, backups_);
-    if (!planned) return tl::unexpected(std::move(planned.error()));
+    if (!planned) return std::unexpected(std::move(planned.error()));
     plan = *std::move(planned);
     loss = plan->loss;
   }
   if (!accepts_loss)
-    return tl::unexpected(loss +
-                          ". If those nodes are still running, two clusters will sell the same "
-                          "tickets. If they are permanently gone, confirm with --accept-loss");
+    return std::unexpected(loss +
+                           ". If those nodes are still running, two clusters will sell the same "
+                           "tickets. If they are permanently gone, confirm with --accept-loss");
   // The next start would take the leftover of an interrupted attempt for the result of this one.
   std::error_code failed;
   std::filesystem::remove_all(salvaged_store(data_), failed);
-  if (failed) return tl::unexpected("can't delete " + salvaged_store(data_).string());
+  if (failed) return std::unexpected("can't delete " + salvaged_store(data_).string());
   if (plan)
     if (const auto salvaged = salvage(runtime, *plan, data_); !salvaged)
-      return tl::unexpected("nothing was forced: " + salvaged.error());
+      return std::unexpected("nothing was forced: " + salvaged.error());
   const Membership alone{name_, self_, forced(links_->standing(), self_, new_store_id)};
   if (auto kept = write_membership(data_, alone, Belonging::forced); !kept) {
     // It may be there all the same, and the next start would obey it, whenever that is.
     const auto note = membership_file(data_, Belonging::forced);
     (void)remove_file(note);
     if (std::error_code unknown; !std::filesystem::exists(note, unknown) && !unknown)
-      return tl::unexpected(std::move(kept.error()));
+      return std::unexpected(std::move(kept.error()));
   }
   log::warn("an operator forced this node to continue without its peers", {{"loss", loss}});
   is_forced_ = true;

@@ -55,45 +55,46 @@ std::optional<ShardNumber> shard_in(const Request& request, const ShardMap& shar
   return shard && *shard < shards.count() ? shard : std::nullopt;
 }
 
-tl::expected<NodeNumber, Response> read_node(const Request& request) {
+std::expected<NodeNumber, Response> read_node(const Request& request) {
   const auto body = http::parse_body(request, {});
-  if (!body) return tl::unexpected(http::problem(body.error()));
+  if (!body) return std::unexpected(http::problem(body.error()));
   const auto node = number_of<NodeNumber>(body->text("node").value_or(""));
   if (node && *node > 0 && *node <= nodes_max) return *node;
-  return tl::unexpected(
+  return std::unexpected(
       http::problem({http::must_be_between(http::code::bad_request, "node", 1, nodes_max, "")}));
 }
 
-tl::expected<NodeChange, Response> read_replicas(const Request& request) {
+std::expected<NodeChange, Response> read_replicas(const Request& request) {
   const auto body = http::parse_body(request, {});
-  if (!body) return tl::unexpected(http::problem(body.error()));
+  if (!body) return std::unexpected(http::problem(body.error()));
   const std::string text{body->text("replicas").value_or("")};
   if (text != "3" && text != "5" && text != "all")
-    return tl::unexpected(http::error_response(400, "replicas must be 3, 5 or \"all\""));
+    return std::unexpected(http::error_response(400, "replicas must be 3, 5 or \"all\""));
   return NodeChange{.what = What::replicate,
                     .replicas = number_of<std::uint8_t>(text).value_or(replicas_all)};
 }
 
-tl::expected<NodeChange, Response> read_change(const Request& request, What what,
-                                               const ShardMap& shards,
-                                               const ClusterRouteOptions& options) {
+std::expected<NodeChange, Response> read_change(const Request& request, What what,
+                                                const ShardMap& shards,
+                                                const ClusterRouteOptions& options) {
   if (what == What::replicate) return read_replicas(request);
   NodeChange change{what, number_in<NodeNumber>(request, "node")};
   if (what == What::add)
-    return http::read_text(request, "address", 1, address_characters_max).map([&](auto address) {
-      change.address = std::move(address);
-      return change;
-    });
+    return http::read_text(request, "address", 1, address_characters_max)
+        .transform([&](auto address) {
+          change.address = std::move(address);
+          return change;
+        });
   if (what != What::move && what != What::unmove) return change;
   const auto shard = shard_in(request, shards, options);
   if (!shard)
-    return tl::unexpected(
+    return std::unexpected(
         http::error_response(409, "there is no such shard: use a number from 0 to " +
                                       std::to_string(shards.count() - 1) +
                                       (options.slot_of ? ", or " + options.ids : "")));
   change.shard = *shard;
   if (what == What::unmove) return change;
-  return read_node(request).map([&](NodeNumber node) {
+  return read_node(request).transform([&](NodeNumber node) {
     change.node = node;
     return change;
   });
@@ -144,7 +145,7 @@ asio::awaitable<Response> force(ClusterPart& part, const Runtime& runtime,
   const bool accepts_loss = body->text("acceptLoss") == "true";
   auto start = [&part, &runtime, &worker, accepts_loss](Callback<std::string> done) {
     asio::post(worker, [&part, &runtime, accepts_loss, done = std::move(done)] {
-      done(part.force(runtime, accepts_loss).map_error([](std::string why) {
+      done(part.force(runtime, accepts_loss).transform_error([](std::string why) {
         return Refusal{Failure::unavailable, 0, std::move(why)};
       }));
     });

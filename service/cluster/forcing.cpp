@@ -11,28 +11,28 @@
 namespace usher {
 namespace {
 
-tl::expected<void, std::string> be_only_member(Store& store, const Membership& forced) {
+std::expected<void, std::string> be_only_member(Store& store, const Membership& forced) {
   const auto shards = Journal::stored_shard_count(store);
-  if (!shards) return tl::unexpected(shards.error());
+  if (!shards) return std::unexpected(shards.error());
   const consensus::Members alone{{replicas_of(forced.standing)[forced.node - 1u].id}, {}};
   WriteBatch batch;
   for (ShardNumber shard = 0; shard < shards->value_or(0); ++shard)
     put_members(batch, shard, alone, forced.standing.stores.front());
-  if (!store.write(batch)) return tl::unexpected<std::string>("a write failed");
+  if (!store.write(batch)) return std::unexpected<std::string>("a write failed");
   return {};
 }
 
 }  // namespace
 
-tl::expected<void, std::string> finish_forcing(const std::filesystem::path& data,
-                                               const RocksdbOptions& options,
-                                               const RocksdbStore::Begin& begin) {
+std::expected<void, std::string> finish_forcing(const std::filesystem::path& data,
+                                                const RocksdbOptions& options,
+                                                const RocksdbStore::Begin& begin) {
   const auto forced = read_membership(data, Belonging::forced);
-  if (!forced) return tl::unexpected(forced.error());
+  if (!forced) return std::unexpected(forced.error());
   if (!*forced) return {};
   if (auto moved = RocksdbStore::replace(data, salvaged_store(data)); !moved) return moved;
   const auto store = RocksdbStore::open(data, options);
-  if (!store) return tl::unexpected(store.error());
+  if (!store) return std::unexpected(store.error());
   log::warn("this node was forced: starting a new cluster and history from its data",
             {{"node", (*forced)->node}});
   cluster_version = (*forced)->standing.version;  // older programs may join it

@@ -4,9 +4,9 @@
 // behind a restored backup, in which it alone has a vote (docs/decisions/0034).
 #pragma once
 
+#include <expected>
 #include <filesystem>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "persistence/rocksdb/rocksdb_store.hpp"
 
@@ -14,8 +14,8 @@ namespace usher {
 
 // Does nothing unless the node of that directory was forced. Whatever happens meanwhile, the next
 // call finishes it. `begin`: what the application does to a restored store. An error in words.
-[[nodiscard]] tl::expected<void, std::string> finish_forcing(const std::filesystem::path& data,
-                                                             const RocksdbOptions& options,
-                                                             const RocksdbStore::Begin& begin);
+[[nodiscard]] std::expected<void, std::string> finish_forcing(const std::filesystem::path& data,
+                                                              const RocksdbOptions& options,
+                                                              const RocksdbStore::Begin& begin);
 
 }  // namespace usher

@@ -12,8 +12,8 @@ namespace usher {
 namespace {
 
 // A folder may hold backups of another shop, or of a history that a restore has abandoned.
-tl::expected<void, std::string> check_same_history(const Journal& backup,
-                                                   const ShardSources& survivors) {
+std::expected<void, std::string> check_same_history(const Journal& backup,
+                                                    const ShardSources& survivors) {
   for (ShardNumber shard = 0; shard < backup.shard_count(); ++shard) {
     const Offset common =
         survivors[shard] ? std::min(survivors[shard]->end.next, backup.shard_end(shard)) : 0;
@@ -23,37 +23,38 @@ tl::expected<void, std::string> check_same_history(const Journal& backup,
     const Offset offset = may_be_deposed ? 0 : common - 1;
     const auto ours = survivors[shard]->read(offset);
     const auto theirs = read_logged(backup, shard, offset, offset + 1);
-    if (!ours || !theirs) return tl::unexpected(ours ? theirs.error() : ours.error());
+    if (!ours || !theirs) return std::unexpected(ours ? theirs.error() : ours.error());
     if (ours->empty() || theirs->empty() || ours->front() != theirs->front())
-      return tl::unexpected("the latest backup differs from shard " + std::to_string(shard) +
-                            " of this cluster, so it belongs to another shop or history. Move its "
-                            "folder aside, remove it "
-                            "with `usher backup remove`, or restore all nodes from it");
+      return std::unexpected("the latest backup differs from shard " + std::to_string(shard) +
+                             " of this cluster, so it belongs to another shop or history. Move its "
+                             "folder aside, remove it "
+                             "with `usher backup remove`, or restore all nodes from it");
   }
   return {};
 }
 
-tl::expected<void, std::string> collect_with_backup(const Runtime& runtime, const SalvagePlan& plan,
-                                                    const std::filesystem::path& scratch,
-                                                    const std::filesystem::path& into) {
+std::expected<void, std::string> collect_with_backup(const Runtime& runtime,
+                                                     const SalvagePlan& plan,
+                                                     const std::filesystem::path& scratch,
+                                                     const std::filesystem::path& into) {
   ShardSources sources = plan.survivors;
   const auto collect = [&] {
-    return collect_store(runtime, sources, into).map([](const auto&) {});
+    return collect_store(runtime, sources, into).transform([](const auto&) {});
   };
   if (!plan.backup) return collect();
 
   const auto restored =
       RocksdbStore::restore(plan.backups, scratch, plan.backup->number,
-                            [](Store&) { return tl::expected<void, std::string>{}; });
-  if (!restored) return tl::unexpected(restored.error());
+                            [](Store&) { return std::expected<void, std::string>{}; });
+  if (!restored) return std::unexpected(restored.error());
   const auto store = RocksdbStore::open(scratch);
-  if (!store) return tl::unexpected(store.error());
+  if (!store) return std::unexpected(store.error());
   JournalOptions options;
   options.shard_count = runtime.journal.shard_count();
   options.version_cache_entries = 0;
   options.clock_us = [] { return CommitStamp{0}; };
   const auto backup = Journal::open(**store, options);
-  if (!backup) return tl::unexpected("the latest backup can't be used: " + backup.error());
+  if (!backup) return std::unexpected("the latest backup can't be used: " + backup.error());
   if (auto checked = check_same_history(**backup, sources); !checked) return checked;
   for (ShardNumber shard = 0; shard < options.shard_count; ++shard)
     keep_most_advanced(sources[shard], local_source(**backup, shard));
@@ -73,8 +74,8 @@ std::filesystem::path salvaged_store(const std::filesystem::path& data) {
   return data / "salvaged";
 }
 
-tl::expected<SalvagePlan, std::string> plan_salvage(const Runtime& runtime,
-                                                    const std::filesystem::path& backups) {
+std::expected<SalvagePlan, std::string> plan_salvage(const Runtime& runtime,
+                                                     const std::filesystem::path& backups) {
   SalvagePlan plan{cluster_sources(runtime, ExportScope::surviving), backups, {}, {}};
   std::uint64_t records = 0;
   for (const auto& source : plan.survivors) records += source ? source->end.next : 0;
@@ -84,7 +85,7 @@ tl::expected<SalvagePlan, std::string> plan_salvage(const Runtime& runtime,
       if (each.is_whole) plan.backup = each;
   if (const ShardSet lost = missing_shards(plan.survivors); !lost.empty()) {
     if (!plan.backup)
-      return tl::unexpected(
+      return std::unexpected(
           "no reachable node has shards " + shard_ranges(lost) + ": start a node that has them" +
           (backups.empty() ? "" : ", or copy a backup folder to " + backups.string()));
     plan.loss += "Shards " + shard_ranges(lost) + " have no replica left and go back to backup " +
@@ -102,8 +103,8 @@ tl::expected<SalvagePlan, std::string> plan_salvage(const Runtime& runtime,
   return plan;
 }
 
-tl::expected<void, std::string> salvage(const Runtime& runtime, const SalvagePlan& plan,
-                                        const std::filesystem::path& data) {
+std::expected<void, std::string> salvage(const Runtime& runtime, const SalvagePlan& plan,
+                                         const std::filesystem::path& data) {
   const auto scratch = data / "salvaged-backup";
   std::error_code ignored;
   std::filesystem::remove_all(scratch, ignored);

@@ -2,10 +2,10 @@
 // shard's most advanced surviving replica, or else its latest backup. No shard is ever left empty.
 #pragma once
 
+#include <expected>
 #include <filesystem>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "persistence/journal/shard_sources.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
@@ -22,12 +22,12 @@ struct SalvagePlan {
 };
 
 // Both block.
-[[nodiscard]] tl::expected<SalvagePlan, std::string> plan_salvage(
+[[nodiscard]] std::expected<SalvagePlan, std::string> plan_salvage(
     const Runtime& runtime, const std::filesystem::path& backups);
 // Leaves a complete store in salvaged_store(data), or nothing.
-[[nodiscard]] tl::expected<void, std::string> salvage(const Runtime& runtime,
-                                                      const SalvagePlan& plan,
-                                                      const std::filesystem::path& data);
+[[nodiscard]] std::expected<void, std::string> salvage(const Runtime& runtime,
+                                                       const SalvagePlan& plan,
+                                                       const std::filesystem::path& data);
 
 // finish_forcing() moves it into place.
 [[nodiscard]] std::filesystem::path salvaged_store(const std::filesystem::path& data);

@@ -18,17 +18,17 @@ namespace {
 class CountingStore final : public Store {
  public:
   explicit CountingStore(const Store& below) : below_(below) {}
-  tl::expected<void, StorageError> write(const WriteBatch&) override {
-    return tl::unexpected(StorageError::unavailable);
+  std::expected<void, StorageError> write(const WriteBatch&) override {
+    return std::unexpected(StorageError::unavailable);
   }
-  tl::expected<RedoNumber, StorageError> log(const std::string&,
-                                             const std::optional<NewestRecord>&) override {
-    return tl::unexpected(StorageError::unavailable);
+  std::expected<RedoNumber, StorageError> log(const std::string&,
+                                              const std::optional<NewestRecord>&) override {
+    return std::unexpected(StorageError::unavailable);
   }
   void apply(std::string, RedoNumber) override {}
   std::vector<WaitingRecord> take_waiting() override { return {}; }
-  tl::expected<std::optional<std::string>, StorageError> get(Family family, std::string_view key,
-                                                             Reach reach) const override {
+  std::expected<std::optional<std::string>, StorageError> get(Family family, std::string_view key,
+                                                              Reach reach) const override {
     if (family == Family::journal) ++records;
     return below_.get(family, key, reach);
   }

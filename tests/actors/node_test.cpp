@@ -266,7 +266,7 @@ TEST_CASE("a buyer who waits hears the outcome though the order is told to leave
   TestNode node{options};
   const auto order = reserve(node, sell(node));
   std::atomic<bool> is_answered{false};
-  Answered<Seen<Order>> paid = tl::unexpected(Refusal{Failure::unknown, 0, {}});
+  Answered<Seen<Order>> paid = std::unexpected(Refusal{Failure::unknown, 0, {}});
   node.market()
       .orders
       .pay(order, {node.market().ids.new_payment_id(order.slot()), bob, "tok_slow"},

@@ -60,7 +60,7 @@ struct Theatre {
   Answered<Seen<Order>> pay(const UserId& buyer, OrderId id, const std::string& card = "tok_visa") {
     const PaymentAttempt wanted{id, market.ids.new_payment_id(id.slot()), card, "address",
                                 patience_ms};
-    return run(pay_once(as(buyer), wanted, std::nullopt)).map([](const PaymentResult& paid) {
+    return run(pay_once(as(buyer), wanted, std::nullopt)).transform([](const PaymentResult& paid) {
       return paid.order;
     });
   }

@@ -28,7 +28,7 @@ Config parsed(std::string_view toml, std::vector<Override> overrides = {}) {
   return *loaded;
 }
 
-using FoundSecrets = tl::expected<Secrets, std::vector<ConfigError>>;
+using FoundSecrets = std::expected<Secrets, std::vector<ConfigError>>;
 FoundSecrets find_secrets(std::map<std::string, std::string> environment) {
   return secrets_from([&](const char* variable) -> const char* {
     const auto found = environment.find(variable);

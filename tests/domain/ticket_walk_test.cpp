@@ -14,27 +14,27 @@ namespace {
 class PaperTicket {
  public:
   // How many events the command brings, or the rejection.
-  tl::expected<int, Rejection> expect(const Ticket::Command& command) const {
+  std::expected<int, Rejection> expect(const Ticket::Command& command) const {
     if (const auto* create = std::get_if<Ticket::Create>(&command)) {
       if (!exists_) return 1;
       if (create->listing == listing_) return 0;
-      return tl::unexpected{Rejection::already_exists};
+      return std::unexpected{Rejection::already_exists};
     }
-    if (!exists_) return tl::unexpected{Rejection::not_found};
+    if (!exists_) return std::unexpected{Rejection::not_found};
     if (const auto* edit = std::get_if<Ticket::Edit>(&command)) {
-      if (!name_.empty()) return tl::unexpected{Rejection::ticket_locked};
-      if (edit->editor.text != listing_.owner.text) return tl::unexpected{Rejection::not_owner};
+      if (!name_.empty()) return std::unexpected{Rejection::ticket_locked};
+      if (edit->editor.text != listing_.owner.text) return std::unexpected{Rejection::not_owner};
       return 1;
     }
     if (const auto* reserve = std::get_if<Ticket::Reserve>(&command)) {
       if (name_.empty()) return 1;
       if (name_ == reserve->order.hex()) return 0;
-      return tl::unexpected{Rejection::ticket_reserved};
+      return std::unexpected{Rejection::ticket_reserved};
     }
     if (const auto* release = std::get_if<Ticket::Release>(&command))
       return name_ == release->order.hex() && !ink_ ? 1 : 0;
     if (name_ != std::get<Ticket::Sell>(command).order.hex())
-      return tl::unexpected{Rejection::ticket_reserved};
+      return std::unexpected{Rejection::ticket_reserved};
     return ink_ ? 0 : 1;
   }
 

@@ -16,7 +16,7 @@ add_library(usher_races OBJECT ${races})
 target_link_libraries(usher_races PUBLIC usher_explore)
 usher_one_unit(usher_races)
 
-# The command line of both programs. CLI11 and tl::expected are headers in /usr/include.
+# The command line of both programs. CLI11 is a header in /usr/include.
 add_library(usher_explore_main OBJECT main.cpp)
 target_link_libraries(usher_explore_main PUBLIC usher_flags)
 

@@ -58,16 +58,16 @@ std::string to_text(const ScriptFile& file) {
   return text;
 }
 
-tl::expected<ScriptFile, std::string> parse_script(const std::string& text) {
-  if (text.size() > bytes_max) return tl::unexpected(std::string{"it is longer than 16 MiB"});
+std::expected<ScriptFile, std::string> parse_script(const std::string& text) {
+  if (text.size() > bytes_max) return std::unexpected(std::string{"it is longer than 16 MiB"});
   std::istringstream lines{std::string{without_bom(text)}};
   ScriptFile file;
   std::string line;
   if (!read_line(lines, line) || line != opening)
-    return tl::unexpected("line 1 is not \"" + std::string{opening} + "\"");
+    return std::unexpected("line 1 is not \"" + std::string{opening} + "\"");
   for (std::size_t number = 2; read_line(lines, line); ++number) {
     const auto fail = [&](const std::string& why) {
-      return tl::unexpected("line " + std::to_string(number) + " " + why);
+      return std::unexpected("line " + std::to_string(number) + " " + why);
     };
     if (line.empty() || line[0] == '#') continue;
     if (const auto sign = line.find(" = "); sign != std::string::npos && file.script.empty()) {

@@ -3,9 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <map>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "tests/explore/schedule.hpp"
 
@@ -20,6 +20,6 @@ struct ScriptFile {
 
 [[nodiscard]] std::string to_text(const ScriptFile& file);
 // The error names the line.
-[[nodiscard]] tl::expected<ScriptFile, std::string> parse_script(const std::string& text);
+[[nodiscard]] std::expected<ScriptFile, std::string> parse_script(const std::string& text);
 
 }  // namespace usher::explore

@@ -55,7 +55,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   target_compile_options(usher_fuzzed PUBLIC -O1 -fsanitize=fuzzer-no-link,address,undefined
                          -fno-sanitize-recover=undefined)
   target_link_options(usher_fuzzed PUBLIC -fsanitize=fuzzer,address,undefined)
-  target_link_libraries(usher_fuzzed PUBLIC usher_flags dep_expected dep_icu dep_json dep_crypto dep_toml
+  target_link_libraries(usher_fuzzed PUBLIC usher_flags dep_icu dep_json dep_crypto dep_toml
                         dep_asio dep_cctz dep_cmark dep_csv dep_curl dep_zxcvbn
                         Threads::Threads ${CMAKE_DL_LIBS})
   # Debian's asio does not detect that Clang has standard coroutines.

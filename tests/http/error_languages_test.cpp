@@ -10,7 +10,7 @@
 namespace usher::error_languages_test {
 
 http::Complaint told_in(const std::string& language, const Refusal& refusal) {
-  const auto received = parse_answer(encode(AnswerFrame{1, tl::unexpected{refusal}}));
+  const auto received = parse_answer(encode(AnswerFrame{1, std::unexpected{refusal}}));
   http::Response response = http::problem(received.value().answer.error());
   http::Request request;
   request.headers.add("Usher-Language", language);
@@ -49,7 +49,7 @@ TEST_CASE("a decline and a failure are translated by their codes") {
   const Refusal decline{Rejection::payment_declined, 0, "It has expired.", 0, "expired_card"};
   CHECK(told_in("en", decline).message == "It has expired.");
   CHECK(told_in("de", decline).message == "Die Karte ist abgelaufen.");
-  CHECK(told_in("de", failed_with(Failure::overloaded).value()).message ==
+  CHECK(told_in("de", failed_with(Failure::overloaded).error()).message ==
         "Der Shop ist ausgelastet. Versuchen Sie es erneut.");
 }
 

@@ -13,7 +13,7 @@
 namespace usher::http::front_parser_test {
 namespace {
 
-tl::expected<Request, std::string> parse(std::string_view bytes) {
+std::expected<Request, std::string> parse(std::string_view bytes) {
   const FramingLimits limits;
   Framing framing{limits};
   framing.feed(bytes);
@@ -22,7 +22,7 @@ tl::expected<Request, std::string> parse(std::string_view bytes) {
   return parse_request(framed);
 }
 
-tl::expected<Request, std::string> get(std::string_view target, std::string_view headers = "") {
+std::expected<Request, std::string> get(std::string_view target, std::string_view headers = "") {
   return parse("GET " + std::string(target) + " HTTP/1.1\r\nHost: h\r\n" + std::string(headers) +
                "\r\n");
 }

@@ -145,12 +145,12 @@ TEST_CASE("the operator makes a backup of the running node") {
   const auto answer = api.call("POST", "/api/admin/backup", {api.as_operator()});
   CHECK(answer.status == 201);
   CHECK(answer.json() == Json{{"folder", "backups"}, {"number", 7}, {"shardEnds", {3, 0}}});
-  made = tl::unexpected{Refusal{Failure::unavailable, 0, "the disk is full"}};
+  made = std::unexpected{Refusal{Failure::unavailable, 0, "the disk is full"}};
   const auto failed = api.call("POST", "/api/admin/backup", {api.as_operator()});
   CHECK(failed.status == 503);
   CHECK(failed.errors() == Errors{"the disk is full"});
   CHECK(failed.header("Retry-After") == "5");
-  made = tl::unexpected{Refusal{Failure::overloaded, 0, {}}};
+  made = std::unexpected{Refusal{Failure::overloaded, 0, {}}};
   const auto one_too_many = api.call("POST", "/api/admin/backup", {api.as_operator()});
   CHECK(one_too_many.status == 503);
   CHECK(one_too_many.errors() == Errors{"The service is busy, try again"});

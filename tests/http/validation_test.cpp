@@ -17,8 +17,8 @@ namespace {
 constexpr std::size_t depth_max = 32;
 const ValidationLimits limits;
 
-tl::expected<JsonBody, BodyError> parsed(std::string text,
-                                         const std::string& type = "application/json") {
+std::expected<JsonBody, BodyError> parsed(std::string text,
+                                          const std::string& type = "application/json") {
   Request request;
   request.body = std::move(text);
   if (!type.empty()) request.headers.add("Content-Type", type);
@@ -26,7 +26,7 @@ tl::expected<JsonBody, BodyError> parsed(std::string text,
 }
 
 // As every profile but the course's has it.
-tl::expected<JsonBody, BodyError> strictly(
+std::expected<JsonBody, BodyError> strictly(
     std::string text, std::vector<std::pair<std::string, std::string>> headers) {
   Request request;
   request.body = std::move(text);

@@ -125,7 +125,7 @@ class Nodes {
 
   void start(NodeNumber node, const Standing& disk) {
     Node& it = of(node);
-    if (it.ballot) it.answer = tl::unexpected(Refusal{Failure::unknown, 0, "it has ended"});
+    if (it.ballot) it.answer = std::unexpected(Refusal{Failure::unknown, 0, "it has ended"});
     it.ballot.reset();
     it.disk = disk;
     it.founding.emplace(node, first_nodes, disk);

@@ -520,7 +520,7 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
   CHECK(change(1, {NodeChange::What::add, 0, address}) == "4");
   CHECK(cluster[1].links().newcomers().empty());
   asked.at = cluster.ports[1].address();  // the others have heard of it
-  tl::expected<Greeting, std::string> taken;
+  std::expected<Greeting, std::string> taken;
   REQUIRE(eventually([&] { return (taken = knock(asked)).has_value(); }));
   CHECK(taken->wanted == 4);
 

@@ -11,9 +11,9 @@ namespace {
 
 #define FOR_EVERY_STORE(name) TEST_CASE_TEMPLATE(name, Place, MemoryPlace, DiskPlace)
 
-constexpr auto wrong_version = tl::unexpected(StorageError::wrong_version);
-constexpr auto stale_epoch = tl::unexpected(StorageError::stale_epoch);
-constexpr auto too_large = tl::unexpected(StorageError::too_large);
+constexpr auto wrong_version = std::unexpected(StorageError::wrong_version);
+constexpr auto stale_epoch = std::unexpected(StorageError::stale_epoch);
+constexpr auto too_large = std::unexpected(StorageError::too_large);
 
 Texts stream_of(const Journal& journal, ShardNumber shard, std::string_view stream) {
   const auto read = journal.read_stream(shard, stream, 0, 1'000'000);
@@ -543,7 +543,7 @@ FOR_EVERY_STORE("a new epoch fences the older ones, also after a restart") {
   append.shard = 4;
   append.epoch = 0;
   CHECK(journal.write(append) == stale_epoch);  // there are four: 0 to 3
-  CHECK(journal->begin_epoch(4) == tl::unexpected(StorageError::stale_epoch));
+  CHECK(journal->begin_epoch(4) == std::unexpected(StorageError::stale_epoch));
 }
 
 FOR_EVERY_STORE("epochs that begin together are those that would begin one by one") {
@@ -552,7 +552,7 @@ FOR_EVERY_STORE("epochs that begin together are those that would begin one by on
   const std::vector<ShardNumber> all{0, 2, 3};
   CHECK(journal->begin_epochs(all) == std::vector<Epoch>{1, 2, 1});
   const std::vector<ShardNumber> some_wrong{0, 4};
-  CHECK(journal->begin_epochs(some_wrong) == tl::unexpected(StorageError::stale_epoch));
+  CHECK(journal->begin_epochs(some_wrong) == std::unexpected(StorageError::stale_epoch));
   CHECK(journal->begin_epochs({}) == std::vector<Epoch>{});
   journal.restart();
   const std::vector<ShardNumber> twice{0, 1, 0};

@@ -16,7 +16,7 @@ namespace {
 namespace fs = std::filesystem;
 using testing::remove_running;
 
-constexpr auto unavailable = tl::unexpected(StorageError::unavailable);
+constexpr auto unavailable = std::unexpected(StorageError::unavailable);
 
 // A journal over a disk of its own that can be made to fail.
 struct FailingDisk {
@@ -48,7 +48,7 @@ struct FailingDisk {
     state->fault = DiskFault::none;
     start();
   }
-  tl::expected<Appended, StorageError> append(StreamVersion version, std::string payload = "x") {
+  std::expected<Appended, StorageError> append(StreamVersion version, std::string payload = "x") {
     const Append append =
         to_stream(1, "s", version, {{.type = 1, .schema = 1, .payload = std::move(payload)}});
     return journal->write({&append, 1}).front();
@@ -101,7 +101,7 @@ TEST_CASE("a read that fails before an append refuses that one, and no other") {
   const auto journal = open_journal(store, test_options());
   const Append append = to_stream(0, "a", 0, records({"x"}));
   store.fails_to_get = true;
-  CHECK(journal->write({&append, 1}).front() == tl::unexpected(StorageError::corrupt));
+  CHECK(journal->write({&append, 1}).front() == std::unexpected(StorageError::corrupt));
   store.fails_to_get = false;
   CHECK(journal->write({&append, 1}).front().has_value());
 }

@@ -6,7 +6,7 @@
 namespace usher::memory_store_test {
 namespace {
 
-constexpr auto unavailable = tl::unexpected(StorageError::unavailable);
+constexpr auto unavailable = std::unexpected(StorageError::unavailable);
 using Outcome = MemoryDisk::Outcome;
 
 TEST_CASE("a failed write is unknown until the restart, and ends writing") {
@@ -21,7 +21,7 @@ TEST_CASE("a failed write is unknown until the restart, and ends writing") {
     const auto results = journal->write(group);
     CHECK(results[0] == unavailable);
     CHECK(results[1] == unavailable);
-    CHECK(results[2] == tl::unexpected(StorageError::wrong_version));
+    CHECK(results[2] == std::unexpected(StorageError::wrong_version));
 
     // Nothing moved, reads go on, and nothing more is written, right or wrong.
     CHECK(journal->feed_end() == 1);
@@ -60,7 +60,7 @@ TEST_CASE("the epochs of all shards are one batch: a start costs one sync") {
   CHECK(journal->begin_epochs(all).has_value());
   CHECK(journal.place.disk->batches_written() == before + 1);
   journal.place.disk->fail_next_write(Outcome::lost);
-  CHECK(journal->begin_epochs(all) == tl::unexpected(StorageError::unavailable));
+  CHECK(journal->begin_epochs(all) == std::unexpected(StorageError::unavailable));
   CHECK(journal->begin_epoch(1) == unavailable);
 }
 

@@ -50,7 +50,7 @@ std::uint32_t format_of(const Journal& journal) {
 }
 
 template <class T>
-bool is_not_held(const tl::expected<T, StorageError>& read) {
+bool is_not_held(const std::expected<T, StorageError>& read) {
   return !read && read.error() == StorageError::not_held;
 }
 

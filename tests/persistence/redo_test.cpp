@@ -22,7 +22,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr auto not_in_memory = tl::unexpected(StorageError::not_in_memory);
+constexpr auto not_in_memory = std::unexpected(StorageError::not_in_memory);
 constexpr std::chrono::milliseconds never{24 * 3'600'000};
 
 using Model = std::map<std::pair<Family, std::string>, std::string>;

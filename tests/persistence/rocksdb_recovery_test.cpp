@@ -60,7 +60,7 @@ struct CrashImage {
   CrashImage(const CrashImage&) = delete;
   CrashImage& operator=(const CrashImage&) = delete;
 
-  tl::expected<std::unique_ptr<RocksdbStore>, std::string> open(RocksdbOptions options = {}) {
+  std::expected<std::unique_ptr<RocksdbStore>, std::string> open(RocksdbOptions options = {}) {
     return RocksdbStore::open(dir, options);
   }
   // How many records there are after a start.

@@ -129,7 +129,7 @@ struct JournalOn {
   }
   Journal* operator->() { return journal.get(); }
   Journal& operator*() { return *journal; }
-  tl::expected<Appended, StorageError> write(const Append& append) {
+  std::expected<Appended, StorageError> write(const Append& append) {
     return journal->write({&append, 1}).front();
   }
 

@@ -129,12 +129,12 @@ inline std::optional<counters::CounterId> key_of<counters::Counter>(std::string_
   return id_of_stream<counters::CounterId>('c', stream);
 }
 template <>
-inline tl::expected<counters::Counter::Event, CodecError> decode_event<counters::Counter>(
+inline std::expected<counters::Counter::Event, CodecError> decode_event<counters::Counter>(
     std::uint16_t type, std::uint16_t schema, std::string_view payload) {
   return decode_any(std::type_identity<counters::Counter::Event>{}, type, schema, payload);
 }
 template <>
-inline tl::expected<counters::Counter::State, CodecError> decode_state<counters::Counter>(
+inline std::expected<counters::Counter::State, CodecError> decode_state<counters::Counter>(
     std::string_view bytes) {
   return decode_state_fields<counters::Counter::State>(bytes);
 }
@@ -143,7 +143,7 @@ struct RecordForm<counters::Counter::Add> : CommandNumber<1> {};
 template <>
 struct RecordForm<counters::Counter::Remind> : CommandNumber<2> {};
 template <>
-inline tl::expected<counters::Counter::Command, CodecError> decode_command<counters::Counter>(
+inline std::expected<counters::Counter::Command, CodecError> decode_command<counters::Counter>(
     std::string_view bytes) {
   return decode_command_fields<counters::Counter::Command>(bytes);
 }

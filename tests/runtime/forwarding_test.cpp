@@ -225,7 +225,7 @@ TEST_CASE("an answer counts when it comes from whom was asked") {
     return parcel.kind == FrameKind::answer && parcel.from == 2 ? Fate::waits : Fate::arrives;
   });
   const auto& heard = spec.ask(1, spec.add(1));
-  const auto lie = encode(AnswerFrame{number, tl::unexpected(Refusal{Failure::timed_out, 0, {}})});
+  const auto lie = encode(AnswerFrame{number, std::unexpected(Refusal{Failure::timed_out, 0, {}})});
   CHECK(spec.links.of(3)->send(1, FrameKind::answer, lie));
   spec.turns.run();
   CHECK(heard.empty());
@@ -404,7 +404,7 @@ TEST_CASE("an answer that can't be read leaves open what became of a command") {
   answer(asked_first, Told{1, "no state"});
   CHECK(is_failure(first, Failure::unknown));
   constexpr auto of_a_later_program = static_cast<Rejection>(999);
-  answer(number, tl::unexpected(Refusal{of_a_later_program, 0, {}}));
+  answer(number, std::unexpected(Refusal{of_a_later_program, 0, {}}));
   CHECK(is_failure(second, Failure::unknown));
 }
 

@@ -58,7 +58,7 @@ struct JournalSpec : Bench {
   Runtime runtime;
   Epoch epoch = 0;
   caf::actor actor;
-  std::vector<std::optional<tl::expected<Appended, StorageError>>> answers;
+  std::vector<std::optional<std::expected<Appended, StorageError>>> answers;
   std::vector<FeedSeq> feed;
   std::uint64_t written_before = 0;
 };

@@ -180,7 +180,7 @@ TEST_CASE("given members that can't be read, then who leaves may still vote") {
   place.close();
   REQUIRE(testing::flip_tables_of(place.dir, "meta") > 0);
   place.open();
-  CHECK(read_members(place.store(), 0, cluster) == tl::unexpected(StorageError::corrupt));
+  CHECK(read_members(place.store(), 0, cluster) == std::unexpected(StorageError::corrupt));
   CHECK(may_vote(place.store(), 1, cluster, 3));
 }
 

@@ -99,8 +99,8 @@ struct ReplicatorSpec : JournalSpec {
   std::unique_ptr<Replicator> replicator;
 };
 
-constexpr auto stale = tl::unexpected(StorageError::stale_epoch);
-constexpr auto unavailable = tl::unexpected(StorageError::unavailable);
+constexpr auto stale = std::unexpected(StorageError::stale_epoch);
+constexpr auto unavailable = std::unexpected(StorageError::unavailable);
 
 }  // namespace
 
@@ -165,7 +165,7 @@ TEST_CASE("given appends that are all refused or empty, then the core is not ask
   ReplicatorSpec spec;
   spec.lead({1});
   const auto turns = spec.turns.size();
-  CHECK(spec.write(spec.append(1, 1, "a", 7)) == tl::unexpected(StorageError::wrong_version));
+  CHECK(spec.write(spec.append(1, 1, "a", 7)) == std::unexpected(StorageError::wrong_version));
   CHECK(spec.write(spec.append(1, 2, "a")) == stale);
   CHECK(spec.write({1, 1, {}, {}, {}}).has_value());
   CHECK(spec.write(std::span<const Append>{}).empty());
@@ -207,7 +207,7 @@ TEST_CASE(
     const auto answers = spec.write(appends);
     CHECK(answers[0] == unavailable);
     CHECK(answers[1] == unavailable);
-    CHECK(answers[2] == tl::unexpected(StorageError::wrong_version));  // it certainly is not
+    CHECK(answers[2] == std::unexpected(StorageError::wrong_version));  // it certainly is not
     CHECK(spec.journal->feed_end() == 0);
     CHECK(spec.write(spec.append(1, 1, "a")) == unavailable);
     spec.start();

@@ -122,7 +122,7 @@ struct HungJournal : StandIn {
               },
               [this](Deposed) {
                 for (auto& each : std::exchange(kept, {}))
-                  each.deliver(AppendAnswer{tl::unexpected(StorageError::stale_epoch)});
+                  each.deliver(AppendAnswer{std::unexpected(StorageError::stale_epoch)});
               }};
     });
   }

@@ -13,7 +13,9 @@
 namespace usher::sim {
 namespace {
 
-tl::unexpected<Refusal> not_done() { return tl::unexpected(Refusal{Failure::unavailable, 0, {}}); }
+std::unexpected<Refusal> not_done() {
+  return std::unexpected(Refusal{Failure::unavailable, 0, {}});
+}
 
 // By what is applied on this node, while it believes that it leads.
 template <class A>
@@ -27,7 +29,7 @@ void reject_at_once(const Member& member, Ask<A>& ask) {
   if (decided) return;
   ask.options.deadline = 0;  // nobody decides it again
   std::exchange(ask.done, [](Answered<Seen<A>>) {})(
-      tl::unexpected(Refusal{decided.error(), seen->version, {}}));
+      std::unexpected(Refusal{decided.error(), seen->version, {}}));
 }
 
 // Whoever tries again what was not done has let go of it.

@@ -100,7 +100,7 @@ void Mutant::tap(const caf::actor& receiver, caf::mailbox_element& message) {
   } else if (auto* answered = get_if<AppendAnswer>(message)) {
     auto& outcome = answered->outcome;
     if (is(Mutation::failed_is_refused) && !outcome && outcome.error() == StorageError::unavailable)
-      outcome = tl::unexpected(StorageError::stale_epoch);
+      outcome = std::unexpected(StorageError::stale_epoch);
   }
 }
 
@@ -135,7 +135,7 @@ void Mutant::on_ask(const caf::actor& receiver, Ask<A>& ask) {
     };
     open_[shard].push_back([done] {
       if (*done)
-        std::exchange(*done, nullptr)(tl::unexpected(Refusal{Failure::unavailable, 0, {}}));
+        std::exchange(*done, nullptr)(std::unexpected(Refusal{Failure::unavailable, 0, {}}));
     });
   }
   if (is(Mutation::ignore_if_version)) ask.options.if_version.reset();
@@ -158,7 +158,7 @@ void Mutant::on_get(Get<A>& get) {
     if (!is(Mutation::believe_absence)) return;
     if (durable == 0) absent_.insert(get.key);
     if (absent_.contains(get.key))
-      answer<Seen<A>>(get.done, tl::unexpected(Refusal{Rejection::not_found, 0, {}}));
+      answer<Seen<A>>(get.done, std::unexpected(Refusal{Rejection::not_found, 0, {}}));
   }
 }
 

@@ -117,7 +117,7 @@ std::optional<Answered<NodeNumber>> Operators::pursue(Operation& operation,
     if (change.what == What::remove)
       if (auto why = why_not_remove(asked.standing, change.node, standings_.votes(asked),
                                     standings_.is_connected(asked, change.node)))
-        return tl::unexpected(Refusal{Failure::unavailable, 0, *std::move(why)});
+        return std::unexpected(Refusal{Failure::unavailable, 0, *std::move(why)});
     operation.proposal.emplace(change, ++proposals_, now_ms_);
   }
   std::vector<Newcomer> newcomers;

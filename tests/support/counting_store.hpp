@@ -23,11 +23,11 @@ class CountingStore final : public Store {
   DiskReads reads;
   std::function<void()> on_applied;  // when readers see it, and its writer has not gone on
 
-  tl::expected<void, StorageError> write(const WriteBatch& batch) override {
+  std::expected<void, StorageError> write(const WriteBatch& batch) override {
     return below_.write(batch);
   }
-  tl::expected<RedoNumber, StorageError> log(const std::string& record,
-                                             const std::optional<NewestRecord>& newest) override {
+  std::expected<RedoNumber, StorageError> log(const std::string& record,
+                                              const std::optional<NewestRecord>& newest) override {
     return below_.log(record, newest);
   }
   void apply(std::string entries, RedoNumber done) override {
@@ -35,12 +35,12 @@ class CountingStore final : public Store {
     if (on_applied) on_applied();
   }
   std::vector<WaitingRecord> take_waiting() override { return below_.take_waiting(); }
-  tl::expected<std::optional<std::string>, StorageError> get(Family family, std::string_view key,
-                                                             Reach reach) const override {
+  std::expected<std::optional<std::string>, StorageError> get(Family family, std::string_view key,
+                                                              Reach reach) const override {
     ++visits;
     if (!fails_to_get) return below_.get(family, key, reach);
     ++failed_.count;
-    return tl::unexpected(StorageError::unavailable);
+    return std::unexpected(StorageError::unavailable);
   }
   std::unique_ptr<Cursor> scan(Family family, KeyRange range, Reach reach) const override {
     return std::make_unique<Counted>(visits, below_.scan(family, std::move(range), reach));
@@ -78,7 +78,7 @@ class CountingStore final : public Store {
    public:
     CountedMoment(std::size_t& visits, std::unique_ptr<Moment> below)
         : visits_(visits), below_(std::move(below)) {}
-    tl::expected<std::optional<std::string>, StorageError> get(
+    std::expected<std::optional<std::string>, StorageError> get(
         Family family, std::string_view key) const override {
       ++visits_;
       return below_->get(family, key);

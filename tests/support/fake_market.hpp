@@ -124,7 +124,7 @@ class FakeMarket final : public IdSource,
     if (gives_birth && orders_[reserve->order].state) {  // one append: both or none
       stream.undo();
       feed_.pop_back();
-      co_return tl::unexpected{Refusal{Rejection::already_exists, 0, {}}};
+      co_return std::unexpected{Refusal{Rejection::already_exists, 0, {}}};
     }
     if (gives_birth)
       append<Order>(orders_[reserve->order], reserve->order,
@@ -151,13 +151,13 @@ class FakeMarket final : public IdSource,
     auto started = decide_order(id, payment, options.if_version);
     if (!started) co_return with_words(id, payment.payment, started.error());
     if (started->state->status == Order::Status::complete) co_return started;
-    if (payment.token == silent_token) co_return tl::unexpected{Refusal{Failure::unknown, 0, {}}};
+    if (payment.token == silent_token) co_return std::unexpected{Refusal{Failure::unknown, 0, {}}};
     if (payment.token == declined_token) {
       decide_order(
           id,
           Order::SettlePayment{payment.payment, Order::Refused{declined_words, "card_declined"}},
           {});
-      co_return tl::unexpected{
+      co_return std::unexpected{
           Refusal{Rejection::payment_declined, started->version, declined_words}};
     }
     co_return decide_order(id, Order::SettlePayment{payment.payment, Order::Captured{charge()}},
@@ -296,7 +296,7 @@ class FakeMarket final : public IdSource,
     if (meanwhile) meanwhile();
     if (deadline != 0) deadlines.push_back(deadline);
     if (!refuse_next) return {};
-    return tl::unexpected{*std::exchange(refuse_next, std::nullopt)};
+    return std::unexpected{*std::exchange(refuse_next, std::nullopt)};
   }
 
   template <class A>
@@ -325,9 +325,9 @@ class FakeMarket final : public IdSource,
                            const typename A::Command& command, std::optional<Version> if_version) {
     seen_before_ = stream.entries.size();
     if (if_version && stream.state && *if_version != stream.version())
-      return tl::unexpected{Refusal{Rejection::stale_version, stream.version(), {}}};
+      return std::unexpected{Refusal{Rejection::stale_version, stream.version(), {}}};
     const auto decision = A::decide(stream.state.get(), command, clock);
-    if (!decision) return tl::unexpected{Refusal{decision.error(), stream.version(), {}}};
+    if (!decision) return std::unexpected{Refusal{decision.error(), stream.version(), {}}};
     append<A>(stream, key, decision->events);
     return Seen<A>{stream.version(), stream.state};
   }
@@ -351,11 +351,12 @@ class FakeMarket final : public IdSource,
     return answer;
   }
 
-  tl::unexpected<Refusal> with_words(const OrderId& id, const PaymentId& payment, Refusal refusal) {
+  std::unexpected<Refusal> with_words(const OrderId& id, const PaymentId& payment,
+                                      Refusal refusal) {
     const auto& state = orders_[id].state;
     const auto* known = state ? state->find_payment(payment) : nullptr;
     if (known && known->status == Order::PaymentStatus::declined) refusal.detail = known->detail;
-    return tl::unexpected{std::move(refusal)};
+    return std::unexpected{std::move(refusal)};
   }
 
   template <class A, class Key>
@@ -363,7 +364,7 @@ class FakeMarket final : public IdSource,
     co_await begin_call(deadline);
     const auto found = streams.find(id);
     if (found == streams.end() || !found->second.state)
-      co_return tl::unexpected{Refusal{Rejection::not_found, 0, {}}};
+      co_return std::unexpected{Refusal{Rejection::not_found, 0, {}}};
     co_return Seen<A>{found->second.version(), found->second.state};
   }
 

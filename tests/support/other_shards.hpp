@@ -3,9 +3,9 @@
 
 #include <doctest/doctest.h>
 
+#include <expected>
 #include <memory>
 #include <string>
-#include <tl/expected.hpp>
 #include <utility>
 
 #include "actors/market/wiring/all_aggregates.hpp"
@@ -15,14 +15,16 @@
 
 namespace usher::testing {
 
-inline tl::expected<std::shared_ptr<MemoryDisk>, std::string> try_in_shards(
+inline std::expected<std::shared_ptr<MemoryDisk>, std::string> try_in_shards(
     const std::shared_ptr<MemoryDisk>& disk, ShardNumber shards) {
   MemoryStore from{disk};
   const auto journal = open_journal_of<TicketShop>(from);
   REQUIRE(journal.has_value());
   const auto other = std::make_shared<MemoryDisk>();
   MemoryStore into{other};
-  return copy_in_shards(**journal, into, shards, [](std::uint64_t) {}).map([&] { return other; });
+  return copy_in_shards(**journal, into, shards, [](std::uint64_t) {}).transform([&] {
+    return other;
+  });
 }
 
 inline std::shared_ptr<MemoryDisk> in_shards(const std::shared_ptr<MemoryDisk>& disk,

@@ -19,7 +19,7 @@ std::uint32_t next_number(const Standing& known, NodeNumber self) {
 }
 
 Ballot::Next no(Failure why, std::string words) {
-  return {{}, tl::unexpected(Refusal{why, 0, std::move(words)})};
+  return {{}, std::unexpected(Refusal{why, 0, std::move(words)})};
 }
 
 }  // namespace

@@ -184,8 +184,8 @@ fs::path membership_file(const fs::path& data, Belonging when) {
   return data / (when == Belonging::now ? "cluster" : "cluster.forced");
 }
 
-tl::expected<std::optional<Membership>, std::string> read_membership(const fs::path& data,
-                                                                     Belonging when) {
+std::expected<std::optional<Membership>, std::string> read_membership(const fs::path& data,
+                                                                      Belonging when) {
   const fs::path file = membership_file(data, when);
   const auto text = read_small_file(file);
   auto membership = text && *text ? from_text(**text) : std::nullopt;
@@ -193,14 +193,14 @@ tl::expected<std::optional<Membership>, std::string> read_membership(const fs::p
   const std::string why = (text ? file.string() + " is damaged" : text.error()) +
                           ": this file stores the cluster membership";
   // Whoever may not read it has lost nothing.
-  if (::access(file.c_str(), R_OK) != 0) return tl::unexpected(why);
-  return tl::unexpected(why +
-                        ". Treat this as a lost disk: start the node with an empty data directory "
-                        "and run `usher cluster replace`");
+  if (::access(file.c_str(), R_OK) != 0) return std::unexpected(why);
+  return std::unexpected(why +
+                         ". Treat this as a lost disk: start the node with an empty data directory "
+                         "and run `usher cluster replace`");
 }
 
-tl::expected<void, std::string> write_membership(const fs::path& data, const Membership& membership,
-                                                 Belonging when) {
+std::expected<void, std::string> write_membership(const fs::path& data,
+                                                  const Membership& membership, Belonging when) {
   return write_small_file(membership_file(data, when), to_text(membership));
 }
 

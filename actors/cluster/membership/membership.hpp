@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <filesystem>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "actors/cluster/membership/founding.hpp"
 
@@ -28,14 +28,14 @@ enum class Belonging : std::uint8_t {
 
 // nullopt: the directory belongs to none. An error, in words, when the file can't be read or is
 // damaged.
-[[nodiscard]] tl::expected<std::optional<Membership>, std::string> read_membership(
+[[nodiscard]] std::expected<std::optional<Membership>, std::string> read_membership(
     const std::filesystem::path& data, Belonging when = Belonging::now);
 
 // On the disk when it returns. Whatever happens meanwhile, the old one or the new one is there,
 // whole.
-[[nodiscard]] tl::expected<void, std::string> write_membership(const std::filesystem::path& data,
-                                                               const Membership& membership,
-                                                               Belonging when = Belonging::now);
+[[nodiscard]] std::expected<void, std::string> write_membership(const std::filesystem::path& data,
+                                                                const Membership& membership,
+                                                                Belonging when = Belonging::now);
 
 // Drawn at random.
 [[nodiscard]] StoreId new_store_id();

@@ -10,9 +10,9 @@
 namespace usher {
 namespace {
 
-using Answer = tl::expected<Changed, std::string>;
+using Answer = std::expected<Changed, std::string>;
 
-tl::unexpected<std::string> no(std::string why) { return tl::unexpected(std::move(why)); }
+std::unexpected<std::string> no(std::string why) { return std::unexpected(std::move(why)); }
 
 std::string words_for_leaving(NodeNumber node) {
   return name_of(node) + " is being removed: add it again after the removal has finished";
@@ -299,8 +299,8 @@ class Changer {
 
 }  // namespace
 
-tl::expected<Changed, std::string> change_nodes(const Standing& own, const NodeChange& change,
-                                                const NodesSeen& seen) {
+std::expected<Changed, std::string> change_nodes(const Standing& own, const NodeChange& change,
+                                                 const NodesSeen& seen) {
   const Changer changer{own, seen};
   switch (change.what) {
     case NodeChange::What::add:

@@ -3,11 +3,11 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <map>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "actors/cluster/membership/founding.hpp"
@@ -58,9 +58,9 @@ struct Changed {
   Standing standing;    // to be treated as Founding::next(), if it is another one
 };
 // Harmless to repeat. An error in words when it can't be. Of who is founded.
-[[nodiscard]] tl::expected<Changed, std::string> change_nodes(const Standing& own,
-                                                              const NodeChange& change,
-                                                              const NodesSeen& seen);
+[[nodiscard]] std::expected<Changed, std::string> change_nodes(const Standing& own,
+                                                               const NodeChange& change,
+                                                               const NodesSeen& seen);
 
 // What only a node itself knows, or may say as it is there to say it.
 struct OwnFacts {

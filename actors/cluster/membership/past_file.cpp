@@ -22,9 +22,9 @@ std::istream& operator>>(std::istream& in, StorePlace& place) {
 
 }  // namespace
 
-tl::expected<StorePast, std::string> read_past(const fs::path& data) {
+std::expected<StorePast, std::string> read_past(const fs::path& data) {
   const auto text = read_small_file(data / "past");
-  if (!text) return tl::unexpected(text.error());
+  if (!text) return std::unexpected(text.error());
   StorePast past;
   if (!*text) return past;
   std::istringstream lines{**text};
@@ -39,11 +39,11 @@ tl::expected<StorePast, std::string> read_past(const fs::path& data) {
     }
     is_right = !lines.fail() && (word == start_word || word == seen_word);
   }
-  if (!is_right) return tl::unexpected((data / "past").string() + " has an unsupported format");
+  if (!is_right) return std::unexpected((data / "past").string() + " has an unsupported format");
   return past;
 }
 
-tl::expected<void, std::string> write_past(const fs::path& data, const StorePast& past) {
+std::expected<void, std::string> write_past(const fs::path& data, const StorePast& past) {
   std::ostringstream lines;
   lines << past_heading << '\n';
   for (const StorePlace& start : past.starts) lines << start_word << ' ' << start;

@@ -2,19 +2,19 @@
 // (actors/runtime/placement/witnesses.hpp): the file DATA/past. It is no part of a backup.
 #pragma once
 
+#include <expected>
 #include <filesystem>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "actors/runtime/placement/witnesses.hpp"
 
 namespace usher {
 
 // Empty if there is none. An error, in words, when the file can't be read or is damaged.
-[[nodiscard]] tl::expected<StorePast, std::string> read_past(const std::filesystem::path& data);
+[[nodiscard]] std::expected<StorePast, std::string> read_past(const std::filesystem::path& data);
 
 // On the disk when it returns.
-[[nodiscard]] tl::expected<void, std::string> write_past(const std::filesystem::path& data,
-                                                         const StorePast& past);
+[[nodiscard]] std::expected<void, std::string> write_past(const std::filesystem::path& data,
+                                                          const StorePast& past);
 
 }  // namespace usher

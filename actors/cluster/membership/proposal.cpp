@@ -7,7 +7,7 @@ namespace usher {
 Proposal::Next Proposal::next(const Standing& cluster, const NodesSeen& seen,
                               const ClusterFacts& facts, std::int64_t now_ms) {
   const auto fail = [](Failure why, std::string text) {
-    return Next{{}, tl::unexpected(Refusal{why, 0, std::move(text)})};
+    return Next{{}, std::unexpected(Refusal{why, 0, std::move(text)})};
   };
   if (sent_ && cluster.layout.proposals[seen.self - 1u] == id_) return {{}, sent_->node};
   if (sent_ && cluster.layout.revision >= sent_->standing.layout.revision) sent_.reset();

@@ -126,8 +126,8 @@ bool is_partially_replicated(const Standing& cluster) {
   return nodes.empty() || 2 * replicas_per_zone(nodes, replicas) < replicas;
 }
 
-tl::expected<Changed, std::string> revise(const Standing& cluster, const NodeChange& change,
-                                          const NodesSeen& seen, ClusterFacts facts) {
+std::expected<Changed, std::string> revise(const Standing& cluster, const NodeChange& change,
+                                           const NodesSeen& seen, ClusterFacts facts) {
   auto changed = change_nodes(cluster, change, seen);
   if (!changed) return changed;
   Standing& after = changed->standing;
@@ -140,17 +140,18 @@ tl::expected<Changed, std::string> revise(const Standing& cluster, const NodeCha
     facts.reports[place.node] = report->second;
     place.zone = report->second.zone;
     if (place.zone.empty() && !zoned_nodes(cluster).empty() && has_surplus_nodes(after))
-      return tl::unexpected<std::string>(
+      return std::unexpected<std::string>(
           "this cluster places replicas by zone: restart the new node with cluster.zone");
   }
   if (change.what == NodeChange::What::replicate && has_surplus_nodes(after) &&
       !is_partially_replicated(after))
-    return tl::unexpected("with " + std::to_string(change.replicas) +
-                          " replicas, the loss of one zone would cost shards their quorum: add "
-                          "nodes to the smaller zones, or use 3 replicas");
+    return std::unexpected("with " + std::to_string(change.replicas) +
+                           " replicas, the loss of one zone would cost shards their quorum: add "
+                           "nodes to the smaller zones, or use 3 replicas");
   update_targets(cluster, after, facts);
-  if (auto why = quorum_risk(cluster, after, change, facts)) return tl::unexpected(*std::move(why));
-  if (auto why = disk_risk(cluster, after, facts)) return tl::unexpected(*std::move(why));
+  if (auto why = quorum_risk(cluster, after, change, facts))
+    return std::unexpected(*std::move(why));
+  if (auto why = disk_risk(cluster, after, facts)) return std::unexpected(*std::move(why));
   raise_revision(cluster, after);
   return changed;
 }

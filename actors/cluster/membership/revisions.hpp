@@ -2,9 +2,9 @@
 // shard 0 commits it directly after the one it was computed from (metadata_log.hpp).
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "actors/cluster/membership/node_changes.hpp"
 #include "actors/cluster/membership/shard_health.hpp"
@@ -17,9 +17,9 @@ namespace usher {
 [[nodiscard]] bool is_partially_replicated(const Standing& cluster);
 
 // An operator's change with the placement that follows from it, or the reason for refusing it.
-[[nodiscard]] tl::expected<Changed, std::string> revise(const Standing& cluster,
-                                                        const NodeChange& change,
-                                                        const NodesSeen& seen, ClusterFacts facts);
+[[nodiscard]] std::expected<Changed, std::string> revise(const Standing& cluster,
+                                                         const NodeChange& change,
+                                                         const NodesSeen& seen, ClusterFacts facts);
 
 // What needs no operator: the handover from ballots, zones, and the ends of joins and removals.
 // It depends on no memory, so any leader of shard 0 continues after a crash. nullopt: nothing.

@@ -22,8 +22,8 @@ std::string sum_of(const std::string& text) {
   return std::string{sum_word} + to_hex(crc32c(text)) + "\n";
 }
 
-tl::unexpected<std::string> failure(const fs::path& path) {
-  return tl::unexpected("can't write " + path.string() + ": " + std::strerror(errno));
+std::unexpected<std::string> failure(const fs::path& path) {
+  return std::unexpected("can't write " + path.string() + ": " + std::strerror(errno));
 }
 
 bool write_and_sync(const fs::path& path, const std::string& text) {
@@ -51,20 +51,20 @@ bool sync_folder(const fs::path& folder) {
 
 }  // namespace
 
-tl::expected<std::optional<std::string>, std::string> read_small_file(const fs::path& path) {
+std::expected<std::optional<std::string>, std::string> read_small_file(const fs::path& path) {
   auto text = read_file(path, bytes_max);
   if (!text && (text.error() == std::errc::no_such_file_or_directory ||
                 text.error() == std::errc::not_a_directory))
     return std::nullopt;
-  if (!text) return tl::unexpected("can't read " + path.string() + ": " + text.error().message());
+  if (!text) return std::unexpected("can't read " + path.string() + ": " + text.error().message());
   const auto sum = text->rfind(sum_word);
   if (sum == std::string::npos || text->substr(sum) != sum_of(text->substr(0, sum)))
-    return tl::unexpected(path.string() + " is damaged");
+    return std::unexpected(path.string() + " is damaged");
   text->resize(sum);
   return *std::move(text);
 }
 
-tl::expected<void, std::string> replace_file(const fs::path& path, const std::string& bytes) {
+std::expected<void, std::string> replace_file(const fs::path& path, const std::string& bytes) {
   fs::path next = path;
   next += ".new";
   const bool is_written = write_and_sync(next, bytes);
@@ -77,11 +77,11 @@ tl::expected<void, std::string> replace_file(const fs::path& path, const std::st
   return {};
 }
 
-tl::expected<void, std::string> write_small_file(const fs::path& path, const std::string& text) {
+std::expected<void, std::string> write_small_file(const fs::path& path, const std::string& text) {
   return replace_file(path, text + sum_of(text));
 }
 
-tl::expected<void, std::string> remove_file(const fs::path& path) {
+std::expected<void, std::string> remove_file(const fs::path& path) {
   if (::unlink(path.c_str()) != 0 || !sync_folder(path.parent_path())) return failure(path);
   return {};
 }

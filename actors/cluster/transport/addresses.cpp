@@ -72,9 +72,9 @@ bool Address::is_here() const {
   return is_ours;
 }
 
-tl::expected<std::vector<Address>, std::string> resolve(const std::string& text, Names names) {
+std::expected<std::vector<Address>, std::string> resolve(const std::string& text, Names names) {
   const auto place = host_port(text);
-  if (!place) return tl::unexpected("'" + text + "' is not HOST:PORT");
+  if (!place) return std::unexpected("'" + text + "' is not HOST:PORT");
   addrinfo hints{};
   hints.ai_family = AF_UNSPEC;
   hints.ai_socktype = SOCK_STREAM;
@@ -83,7 +83,7 @@ tl::expected<std::vector<Address>, std::string> resolve(const std::string& text,
   const auto port = std::to_string(place->port);
   if (const int failed = getaddrinfo(place->host.c_str(), port.c_str(), &hints, &found);
       failed != 0)
-    return tl::unexpected(place->host + " can't be looked up: " + gai_strerror(failed));
+    return std::unexpected(place->host + " can't be looked up: " + gai_strerror(failed));
   const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> all{found, freeaddrinfo};
   std::vector<Address> addresses;
   for (const addrinfo* each = found; each != nullptr; each = each->ai_next) {
@@ -96,8 +96,8 @@ tl::expected<std::vector<Address>, std::string> resolve(const std::string& text,
   return addresses;
 }
 
-tl::expected<NodeNumber, std::string> find_own_place(std::span<const std::string> first_nodes,
-                                                     const std::string& listen) {
+std::expected<NodeNumber, std::string> find_own_place(std::span<const std::string> first_nodes,
+                                                      const std::string& listen) {
   const auto listening = host_port(listen);
   std::vector<NodeNumber> places;
   for (std::size_t i = 0; i < first_nodes.size(); ++i) {
@@ -108,11 +108,11 @@ tl::expected<NodeNumber, std::string> find_own_place(std::span<const std::string
       places.push_back(static_cast<NodeNumber>(i + 1));
   }
   if (places.size() == 1) return places[0];
-  return tl::unexpected(places.empty() ? std::string{"no entry is an address of this machine"}
-                                       : "several entries are addresses of this machine");
+  return std::unexpected(places.empty() ? std::string{"no entry is an address of this machine"}
+                                        : "several entries are addresses of this machine");
 }
 
-tl::expected<int, std::string> listen_at(const Address& address) {
+std::expected<int, std::string> listen_at(const Address& address) {
   constexpr int waiting_max = 64;
   const int on = 1;
   const int socket = new_socket(address);
@@ -120,7 +120,7 @@ tl::expected<int, std::string> listen_at(const Address& address) {
       ::bind(socket, address.get(), address.size) == 0 && ::listen(socket, waiting_max) == 0)
     return socket;
   if (socket >= 0) close_and_keep_errno(socket);
-  return tl::unexpected("can't listen at " + address.text() + ": " + std::strerror(errno));
+  return std::unexpected("can't listen at " + address.text() + ": " + std::strerror(errno));
 }
 
 int start_to_connect(const Address& address) {

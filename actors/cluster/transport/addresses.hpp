@@ -4,9 +4,9 @@
 #include <sys/socket.h>
 
 #include <cstdint>
+#include <expected>
 #include <span>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "actors/runtime/peers.hpp"
@@ -31,16 +31,16 @@ enum class Names : std::uint8_t {
   not_looked_up,  // numbers alone; never blocks
 };
 // All addresses of "HOST:PORT", those of IPv4 first. An error, in words, when there is none.
-[[nodiscard]] tl::expected<std::vector<Address>, std::string> resolve(const std::string& text,
-                                                                      Names names);
+[[nodiscard]] std::expected<std::vector<Address>, std::string> resolve(const std::string& text,
+                                                                       Names names);
 
 // Which of the first nodes this one is, by where it is: the one whose address is this machine's and
 // whose port is that of `listen` (empty: any). An error, in words, when it is none or several.
-[[nodiscard]] tl::expected<NodeNumber, std::string> find_own_place(
+[[nodiscard]] std::expected<NodeNumber, std::string> find_own_place(
     std::span<const std::string> first_nodes, const std::string& listen);
 
 // A socket that listens there, not blocking. An error in words.
-[[nodiscard]] tl::expected<int, std::string> listen_at(const Address& address);
+[[nodiscard]] std::expected<int, std::string> listen_at(const Address& address);
 // One that connects, or will soon; -1 with errno when it certainly won't. Never blocks.
 [[nodiscard]] int start_to_connect(const Address& address);
 // Where whoever is connected there is: 10.0.0.2; "an unknown host" when it has gone.

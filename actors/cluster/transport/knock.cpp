@@ -97,10 +97,10 @@ void hear_of_nodes(Caller& caller, const Knock& knock) {
 
 }  // namespace
 
-tl::expected<Greeting, std::string> knock(const Knock& knock) {
-  const auto no = [&](const std::string& why) { return tl::unexpected(knock.at + " " + why); };
+std::expected<Greeting, std::string> knock(const Knock& knock) {
+  const auto no = [&](const std::string& why) { return std::unexpected(knock.at + " " + why); };
   const auto addresses = resolve(knock.at, Names::looked_up);
-  if (!addresses) return tl::unexpected(addresses.error());
+  if (!addresses) return std::unexpected(addresses.error());
   const int socket = start_to_connect(addresses->front());
   if (socket < 0) return no("can't be reached");
   const ChannelKey key{knock.secret};
@@ -112,7 +112,7 @@ tl::expected<Greeting, std::string> knock(const Knock& knock) {
   if (answer && answer->kind == WireKind::refusal) {
     std::string why{answer->body};
     if (knock.hear_of) hear_of_nodes(caller, knock);
-    return tl::unexpected(std::move(why));
+    return std::unexpected(std::move(why));
   }
   if (answer && answer->kind == WireKind::greeting)
     if (auto theirs = decode_greeting(answer->body);

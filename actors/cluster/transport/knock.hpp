@@ -4,9 +4,9 @@
 // the others know of each other.
 #pragma once
 
+#include <expected>
 #include <functional>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "actors/cluster/membership/greeting.hpp"
 #include "base/ids.hpp"
@@ -23,6 +23,6 @@ struct Knock {
 };
 // Their greeting, in which `wanted` is this node's number from now on. An error in words: why not,
 // or why nobody answers. Blocks.
-[[nodiscard]] tl::expected<Greeting, std::string> knock(const Knock& knock);
+[[nodiscard]] std::expected<Greeting, std::string> knock(const Knock& knock);
 
 }  // namespace usher

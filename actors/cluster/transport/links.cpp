@@ -46,16 +46,16 @@ void load_links(caf::actor_system_config& config) {
   config.set("middleman.max-consecutive-reads", std::size_t{1});
 }
 
-tl::expected<std::unique_ptr<Links>, std::string> Links::open(caf::actor_system& system,
-                                                              LinkOptions options) {
+std::expected<std::unique_ptr<Links>, std::string> Links::open(caf::actor_system& system,
+                                                               LinkOptions options) {
   INVARIANT(options.self > 0 && options.self <= nodes_max);
   const std::string known =
       options.self <= options.nodes.size() ? options.nodes[options.self - 1u] : options.address;
   if (options.address.empty()) options.address = known;
   const auto at = resolve(options.listen.empty() ? known : options.listen, Names::looked_up);
-  if (!at) return tl::unexpected(at.error());
+  if (!at) return std::unexpected(at.error());
   const auto socket = listen_at(at->front());
-  if (!socket) return tl::unexpected(socket.error());
+  if (!socket) return std::unexpected(socket.error());
   auto state = std::make_shared<LinkState>(options.self, options.send);
   state->reports[options.self] = options.report;
   state->is_bootstrap_held = options.holds_bootstrap;

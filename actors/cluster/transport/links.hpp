@@ -12,11 +12,11 @@
 #include <caf/actor.hpp>
 #include <caf/fwd.hpp>
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "actors/cluster/membership/greeting.hpp"
@@ -104,8 +104,8 @@ class Links final : public Peers {
  public:
   // Listens, and begins to dial. An error in words when it can't listen. `system` was made with
   // load_links(), and must outlive it.
-  static tl::expected<std::unique_ptr<Links>, std::string> open(caf::actor_system& system,
-                                                                LinkOptions options);
+  static std::expected<std::unique_ptr<Links>, std::string> open(caf::actor_system& system,
+                                                                 LinkOptions options);
   ~Links() override;  // as close()
   Links(const Links&) = delete;
   Links& operator=(const Links&) = delete;

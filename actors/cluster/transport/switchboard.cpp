@@ -627,7 +627,7 @@ void Switchboard::hang_up(std::shared_ptr<std::promise<void>> done) {
   listener_ = {};
   done_ = std::move(done);
   for (const Change& change : std::exchange(changes_, {}))
-    change.done(tl::unexpected(
+    change.done(std::unexpected(
         Refusal{Failure::unknown, 0, "this node is shutting down: retry on another node"}));
   {
     const std::lock_guard lock{door_->mutex};

@@ -191,7 +191,7 @@ std::vector<std::string> Switchboard::addresses_now() const {
 
 void Switchboard::change(NodeChange what, Links::Done done) {
   const auto no = [&](Failure why, std::string words) {
-    done(tl::unexpected(Refusal{why, 0, std::move(words)}));
+    done(std::unexpected(Refusal{why, 0, std::move(words)}));
   };
   if (!founding_.is_founded())
     return no(Failure::unavailable, "the cluster is not bootstrapped yet");
@@ -212,7 +212,7 @@ std::optional<Answered<NodeNumber>> Switchboard::hold(Ballot& ballot) {
     auto next = ballot.next(founding_, nodes_seen(), now_ms());
     if (!next.keep) return std::move(next.outcome);
     if (!keep(*next.keep))
-      return tl::unexpected(Refusal{
+      return std::unexpected(Refusal{
           Failure::unknown, 0, "this node failed to persist the change: retry on another node"});
     advance();
   }

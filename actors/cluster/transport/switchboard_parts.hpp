@@ -39,7 +39,7 @@ struct Dial {
 };
 struct LookedUp {
   NodeNumber node;
-  tl::expected<std::vector<Address>, std::string> addresses;
+  std::expected<std::vector<Address>, std::string> addresses;
 };
 
 // For threads that look up names: they may outlive the switchboard.

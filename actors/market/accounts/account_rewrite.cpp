@@ -25,7 +25,7 @@ AccountRewrite::AccountRewrite(const Journal& from) {
     static_cast<void>(for_each_address_stream(from, shard, note));
 }
 
-tl::expected<void, std::string> AccountRewrite::rewrite(Record& record) {
+std::expected<void, std::string> AccountRewrite::rewrite(Record& record) {
   if (record.stream.starts_with(stream_kind<RequestKey>)) rewrite_claim(record);
   const auto key = key_of<Account>(record.stream);
   if (!key || key->id()) return {};
@@ -40,10 +40,10 @@ void AccountRewrite::rewrite_claim(Record& record) const {
   replace_payload(record, encode(*event));
 }
 
-tl::expected<void, std::string> AccountRewrite::rewrite_account(const Email& address,
-                                                                Record& record) {
+std::expected<void, std::string> AccountRewrite::rewrite_account(const Email& address,
+                                                                 Record& record) {
   auto event = decode_event<Account>(record.type, record.schema, record.payload);
-  if (!event) return tl::unexpected(std::string{words_of(event.error())});
+  if (!event) return std::unexpected(std::string{words_of(event.error())});
   Stream& stream = streams_[address];
   stream.account = Account::evolve(&stream.account, *event);
   stream.last = record.version;
@@ -75,14 +75,14 @@ std::vector<StreamAppend> AccountRewrite::details() const {
   return appends;
 }
 
-tl::expected<bool, std::string> lacks_account_details(const Journal& journal) {
+std::expected<bool, std::string> lacks_account_details(const Journal& journal) {
   bool lacks = false;
   const auto take = [&](const Row&, RowState<Account>&& found) {
     lacks = lacks || (!found.state.closed && !found.state.address);
   };
   const RowQuery rows{static_cast<std::uint8_t>(View::accounts_by_slot), {}, {}};
   if (!read_page_of<Account>(journal, rows, [&] { return lacks; }, take, ShardScan{}))
-    return tl::unexpected{std::string{"the accounts cannot be read"}};
+    return std::unexpected{std::string{"the accounts cannot be read"}};
   return lacks;
 }
 

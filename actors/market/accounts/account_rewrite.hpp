@@ -2,10 +2,10 @@
 // offline. Each record stays one record, so that positions in the feed keep their meaning.
 #pragma once
 
+#include <expected>
 #include <map>
 #include <set>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "actors/market/domain/accounts/account.hpp"
@@ -20,7 +20,7 @@ class AccountRewrite {
 
   // Removes addresses, their unkeyed hashes and password hashes, and gives each user who has had an
   // address a stream of their own. Takes the records in the order of their streams.
-  [[nodiscard]] tl::expected<void, std::string> rewrite(Record& record);
+  [[nodiscard]] std::expected<void, std::string> rewrite(Record& record);
   // Afterwards: the erasable events that give the accounts their details back, unless a closing
   // has erased them.
   [[nodiscard]] std::vector<StreamAppend> details() const;
@@ -32,7 +32,7 @@ class AccountRewrite {
     Version last = 0;
   };
 
-  tl::expected<void, std::string> rewrite_account(const Email& address, Record& record);
+  std::expected<void, std::string> rewrite_account(const Email& address, Record& record);
   void rewrite_claim(Record& record) const;
 
   std::map<Email, Stream> streams_;
@@ -40,6 +40,6 @@ class AccountRewrite {
 };
 
 // Whether a history ends before the details that a rewrite has appended. It reads every account.
-[[nodiscard]] tl::expected<bool, std::string> lacks_account_details(const Journal& journal);
+[[nodiscard]] std::expected<bool, std::string> lacks_account_details(const Journal& journal);
 
 }  // namespace usher

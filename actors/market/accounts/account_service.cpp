@@ -126,7 +126,7 @@ class Service final : public AccountService {
       constexpr DurationMs wait_ms = 5'000;
       const auto account = co_await attempt(get(user, queries_.runtime().clock.now_ms() + wait_ms));
       if (account) co_return AccountRow{user, account->version, *account->state};
-      if (!is(account.error(), Rejection::not_found)) co_return tl::unexpected{account.error()};
+      if (!is(account.error(), Rejection::not_found)) co_return std::unexpected{account.error()};
     }
     co_return co_await first_of(AccountOf{*id});
   }
@@ -152,7 +152,7 @@ class Service final : public AccountService {
                         auto stored = read_all<StoredAccount>(bytes.value_or(""));
                         if (!stored) return door.get<Account>(id, deadline, done);
                         if (stored->version == 0)
-                          return done(tl::unexpected(Refusal{Rejection::not_found, 0, {}}));
+                          return done(std::unexpected(Refusal{Rejection::not_found, 0, {}}));
                         done(seen_in<Account>(Told{stored->version, std::move(stored->state)}));
                       });
   }

@@ -15,7 +15,7 @@ Task<> close_alias(Invocation call, UserId alias) {
   const Account::Command close = Account::Update{alias, Account::Change::close};
   const auto closed = co_await attempt(call.market.accounts.ask(alias, close, call.ask_options()));
   if (!closed && !is(closed.error(), Rejection::not_found))
-    co_return tl::unexpected{closed.error()};
+    co_return std::unexpected{closed.error()};
   co_return {};
 }
 
@@ -23,7 +23,7 @@ Task<> close_alias(Invocation call, UserId alias) {
 Task<AddressHolder> follow_alias(Invocation call, AddressHolder holder) {
   const Account::State alias = holder.account->state;
   const auto owner = co_await attempt(call.market.accounts.get(*alias.alias_of, call.deadline()));
-  if (!owner && !is(owner.error(), Rejection::not_found)) co_return tl::unexpected{owner.error()};
+  if (!owner && !is(owner.error(), Rejection::not_found)) co_return std::unexpected{owner.error()};
   if (owner && !owner->state->closed) {
     const Account::State& account = *owner->state;
     if (account.address == alias.address)
@@ -41,7 +41,7 @@ Task<AddressHolder> holder_of(Invocation call, Email address) {
   AccountService& accounts = call.market.accounts;
   const AccountKey name{address};
   const auto old = co_await attempt(accounts.get(name, call.deadline()));
-  if (!old && !is(old.error(), Rejection::not_found)) co_return tl::unexpected{old.error()};
+  if (!old && !is(old.error(), Rejection::not_found)) co_return std::unexpected{old.error()};
   AddressHolder holder;
   if (old && !old->state->closed) holder.account = AccountRow{name, old->version, *old->state};
   if (holder.account || !all_nodes_read_release_0_4()) co_return holder;
@@ -106,7 +106,7 @@ Task<Seen<Account>> change_address(Invocation call, AccountRow account, Email ad
   AccountService& accounts = call.market.accounts;
   const auto other = co_await attempt(find_account(call, address));
   if (other) co_return rejected_as(Rejection::email_in_use);
-  if (!is(other.error(), Rejection::not_found)) co_return tl::unexpected{other.error()};
+  if (!is(other.error(), Rejection::not_found)) co_return std::unexpected{other.error()};
   const UserId alias{call.market.ids.new_order_id(slot_of_text(address.text)).hex()};
   const Account::Command add = Account::AddAlias{alias};
   co_await accounts.ask(account.id, add, call.ask_options());

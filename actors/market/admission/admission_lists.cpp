@@ -51,7 +51,7 @@ struct SoldTickets {
                                                  const ShardScan& scan) const {
     const auto orders = read_view_page<Order, OrderRow>(
         node.journal(), newest_first(View::orders_by_buyer, owner_prefix(wanted.user)), page, scan);
-    if (!orders) return tl::unexpected(orders.error());
+    if (!orders) return std::unexpected(orders.error());
     Page<Item> found{{}, orders->next};
     for (std::size_t i = 0; i < orders->rows.size(); ++i) {
       const OrderRow& order = orders->rows[i];
@@ -84,7 +84,7 @@ struct Takedowns {
   [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
     const auto rows = read_view_page<Ticket, TicketRow>(
         node.journal(), newest_first(View::tickets_taken_down, {}), page, scan);
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     Page<Item> ids{{}, rows->next};
     for (const TicketRow& row : rows->rows) ids.rows.push_back(row.id);
     return ids;

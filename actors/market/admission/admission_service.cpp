@@ -67,7 +67,7 @@ Answered<std::vector<Pass>> passes_in(const OrderId& id, const Order::State& ord
     if (returned) status = Pass::Status::refunded;
     if (status == Pass::Status::transferred && ticket.belongs_to(claimant)) {
       auto pass = holders_pass(items[i].ticket, ticket, keys);
-      if (!pass) return tl::unexpected(pass.error());
+      if (!pass) return std::unexpected(pass.error());
       if (order.season() && is_buyer) pass->season = order.season()->name;
       passes.push_back(*std::move(pass));
     } else if (is_buyer) {

@@ -66,7 +66,7 @@ Task<std::vector<TicketRow>> tickets_of_gift(Invocation call, GiftId gift) {
   // A blocked account can pass nothing on, not even by a link from before the block.
   const UserId holder = page.rows.front().state.sale()->holder.value();
   const auto giver = co_await attempt(call.market.accounts.account_of(holder));
-  if (!giver && !is(giver.error(), Rejection::not_found)) co_return tl::unexpected{giver.error()};
+  if (!giver && !is(giver.error(), Rejection::not_found)) co_return std::unexpected{giver.error()};
   if (giver && giver->state.blocked) co_return rejected_as(Rejection::gift_not_open);
   co_return std::move(page.rows);
 }

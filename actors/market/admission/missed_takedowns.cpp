@@ -48,11 +48,11 @@ Answered<Page<OrderRow>> read_missed_takedowns(const Journal& journal, const Pag
                                                const ShardScan& scan) {
   const RowQuery query{static_cast<std::uint8_t>(View::tickets_taken_down), {}, {}};
   const auto tickets = read_view_page<Ticket, TicketRow>(journal, query, page, scan);
-  if (!tickets) return tl::unexpected{tickets.error()};
+  if (!tickets) return std::unexpected{tickets.error()};
   Page<OrderRow> found{{}, tickets->next};
   for (std::size_t i = 0; i < tickets->rows.size(); ++i) {
     const auto order = takedown_history::untold_hold(journal, tickets->rows[i].id);
-    if (!order) return tl::unexpected{order.error()};
+    if (!order) return std::unexpected{order.error()};
     if (*order) found.rows.push_back(**order);
     scan.set_rows(i, *order ? 1 : 0);
   }

@@ -14,7 +14,7 @@ namespace usher {
 
 namespace {
 
-tl::unexpected<Refusal> refusal_during(Ticket::Restriction restriction) {
+std::unexpected<Refusal> refusal_during(Ticket::Restriction restriction) {
   if (restriction == Ticket::Restriction::refund) return rejected_as(Rejection::refund_in_progress);
   return rejected_as(Rejection::payment_disputed,
                      phrase("A ticket cannot be resold while its payment is disputed"));

@@ -32,7 +32,7 @@ Task<> remove_copy(Invocation call, StaffLink link) {
   const DoorStaff::Command revoke = DoorStaff::Revoke{link.id};
   const auto removed = co_await attempt(change(call, copy, revoke));
   if (!removed && !is(removed.error(), Rejection::not_found))
-    co_return tl::unexpected{removed.error()};
+    co_return std::unexpected{removed.error()};
   co_return {};
 }
 
@@ -82,13 +82,13 @@ Task<Seen<DoorStaff>> revoke_staff_link(Invocation call, UserId seller, StaffLin
 Task<> revoke_staff_links(Invocation call, UserId seller, StaffLinkFilter is_ended) {
   const auto staff = co_await attempt(staff_links::read(call, seller));
   if (!staff && std::holds_alternative<Failure>(staff.error().why))
-    co_return tl::unexpected{staff.error()};
+    co_return std::unexpected{staff.error()};
   if (!staff) co_return {};
   for (const StaffLink& link : staff->state->links) {
     if (is_ended && !is_ended(link)) continue;
     const auto revoked = co_await attempt(revoke_staff_link(call, seller, link.id));
     if (!revoked && std::holds_alternative<Failure>(revoked.error().why))
-      co_return tl::unexpected{revoked.error()};
+      co_return std::unexpected{revoked.error()};
   }
   co_return {};
 }

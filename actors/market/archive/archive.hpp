@@ -30,7 +30,7 @@ struct ObjectFault {
   Cause cause = Cause::damage;
 };
 template <class T>
-using Read = tl::expected<T, ObjectFault>;
+using Read = std::expected<T, ObjectFault>;
 
 class Archive {
  public:

@@ -73,7 +73,7 @@ void Archiver::look() {
   try {
     done = archive(history);
   } catch (const std::exception& error) {
-    done = tl::unexpected{std::string{error.what()}};
+    done = std::unexpected{std::string{error.what()}};
   }
   is_failing_ = !done;
   if (done) {
@@ -93,37 +93,37 @@ void Archiver::look() {
 
 Result<void> Archiver::archive(std::uint32_t history) {
   if (!options_.has_right_keys())
-    return tl::unexpected<std::string>{"USHER_DATA_KEY does not open the key that signs tickets"};
+    return std::unexpected<std::string>{"USHER_DATA_KEY does not open the key that signs tickets"};
   // The chains are read first, so that none of them can be ahead of the cut.
   std::vector<Chain> chains;
   const bool surveys = !current_ || (Steady::now() >= next_survey_ && doomed_.empty());
   if (surveys) {
     auto listed = archive_.chains();
-    if (!listed) return tl::unexpected{listed.error()};
+    if (!listed) return std::unexpected{listed.error()};
     chains = *std::move(listed);
     next_survey_ =
         Steady::now() + std::min<milliseconds>(survey_every, milliseconds{options_.keep_ms});
   }
   const auto cut = take_cut();
-  if (!cut) return tl::unexpected{cut.error()};
+  if (!cut) return std::unexpected{cut.error()};
   if (surveys)
     if (auto opened = open_chains(history, chains, *cut); !opened) return opened;
   ChainWriter& current = current_.value();
   const auto appended =
       current.append(*cut, [this] { return Steady::now() >= give_up_at_.load(); });
-  if (!appended) return tl::unexpected{appended.error()};
+  if (!appended) return std::unexpected{appended.error()};
   if (current.head().has_caught_up) complete_at_ = current.head().complete_at;
   if (is_stopping_ || !cut->is_whole()) return {};
-  return renew(*cut).map([this] { delete_old_chains(); });
+  return renew(*cut).transform([this] { delete_old_chains(); });
 }
 
 Result<Cut> Archiver::take_cut() {
   const TimeMs now = runtime_.clock.now_ms();
   auto sources = consistent_cut(runtime_);
-  if (!sources) return tl::unexpected{sources.error()};
+  if (!sources) return std::unexpected{sources.error()};
   if (!current_ || is_stopping_ || Steady::now() >= next_extras_) {
     if (auto read = read_extras(runtime_.journal, *sources, extras_); !read)
-      return tl::unexpected{read.error()};
+      return std::unexpected{read.error()};
     next_extras_ = Steady::now() + extras_every;
   }
   return Cut{*std::move(sources), now, extras_};
@@ -132,7 +132,7 @@ Result<Cut> Archiver::take_cut() {
 // The bucket is tried first, or one that refuses segments would get a new chain in every round.
 Result<ChainWriter> Archiver::begin_chain(ChainName name, const Cut& cut) {
   const auto is_protected = archive_.bucket().protects_objects();
-  if (!is_protected) return tl::unexpected{is_protected.error()};
+  if (!is_protected) return std::unexpected{is_protected.error()};
   if (!*is_protected)
     log::warn(
         "the archive's bucket ignores conditional writes, so two nodes that write at once can "
@@ -147,13 +147,13 @@ Result<void> Archiver::open_chains(std::uint32_t history, const std::vector<Chai
   successor_.reset();
   needs_new_key_ = false;
   if (options_.data_keys.empty() && std::ranges::any_of(chains, &Chain::is_encrypted))
-    return tl::unexpected<std::string>{"the archive is encrypted, and USHER_DATA_KEY is not set"};
+    return std::unexpected<std::string>{"the archive is encrypted, and USHER_DATA_KEY is not set"};
   for (auto chain = chains.rbegin(); chain != chains.rend() && !current_; ++chain) {
     if (chain->name.history != history || !chain->head) continue;
     const bool has_caught_up = chain->head->has_caught_up;
     if (!has_caught_up && (successor_ || !chain->has_current_key)) continue;
     auto resumed = ChainWriter::resume(archive_, chain->name, *chain->head, cut);
-    if (!resumed) return tl::unexpected{resumed.error()};
+    if (!resumed) return std::unexpected{resumed.error()};
     (has_caught_up ? current_ : successor_) = *std::move(resumed);
     needs_new_key_ = current_ && !chain->has_current_key;
     if (has_caught_up) break;
@@ -161,7 +161,7 @@ Result<void> Archiver::open_chains(std::uint32_t history, const std::vector<Chai
   if (!current_) current_ = std::exchange(successor_, std::nullopt);
   if (!current_) {
     auto begun = begin_chain({cut.taken_at, history}, cut);
-    if (!begun) return tl::unexpected{begun.error()};
+    if (!begun) return std::unexpected{begun.error()};
     log::info("began a new chain in the archive", {{"chain", begun->name().text()}});
     current_ = *std::move(begun);
   }
@@ -189,11 +189,11 @@ Result<void> Archiver::renew(const Cut& cut) {
     if (!needs_new_key_ && cut.taken_at - current.created_at < options_.renew_every_ms) return {};
     const ChainName name{std::max(cut.taken_at, current.created_at + 1), current.history};
     auto begun = begin_chain(name, cut);
-    if (!begun) return tl::unexpected{begun.error()};
+    if (!begun) return std::unexpected{begun.error()};
     successor_ = *std::move(begun);
   }
   const auto has_caught_up = successor_->append(cut, [this] { return is_round_over(); });
-  if (!has_caught_up) return tl::unexpected{has_caught_up.error()};
+  if (!has_caught_up) return std::unexpected{has_caught_up.error()};
   if (!*has_caught_up) return {};
   log::info("renewed the archive", {{"chain", successor_->name().text()}});
   current_ = std::exchange(successor_, std::nullopt);

@@ -3,18 +3,18 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <filesystem>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 namespace usher::archive {
 
 template <class T>
-using Result = tl::expected<T, std::string>;
+using Result = std::expected<T, std::string>;
 
 inline constexpr std::size_t object_bytes_max = std::size_t{256} << 20;
 

@@ -73,9 +73,9 @@ Result<Chain> newest_chain(const std::vector<Chain>& chains) {
       newest = &chain;
   }
   if (!newest)
-    return tl::unexpected<std::string>{chains.empty()
-                                           ? "there is no archive"
-                                           : "the first upload of this archive has not finished"};
+    return std::unexpected<std::string>{chains.empty()
+                                            ? "there is no archive"
+                                            : "the first upload of this archive has not finished"};
   return *newest;
 }
 
@@ -90,30 +90,30 @@ std::string doubt_about(const Chain& newest, const std::vector<Chain>& chains) {
   return {};
 }
 
-tl::expected<Head, ReadFault> usable_head(const Archive& archive, const Chain& chain) {
+std::expected<Head, ReadFault> usable_head(const Archive& archive, const Chain& chain) {
   if (chain.head) return *chain.head;
-  return archive.first_head(chain.name).map_error([&](const ObjectFault& fault) {
+  return archive.first_head(chain.name).transform_error([&](const ObjectFault& fault) {
     return fault.cause == ObjectFault::Cause::bucket ? ReadFault{fault.why}
                                                      : ReadFault{chain.head.error(), 0};
   });
 }
 
-tl::expected<Head, ReadFault> read_chain(const Archive& archive, const Chain& chain, Head head,
-                                         std::optional<TimeMs> until, const TakeRecords& take) {
+std::expected<Head, ReadFault> read_chain(const Archive& archive, const Chain& chain, Head head,
+                                          std::optional<TimeMs> until, const TakeRecords& take) {
   std::vector<keys::ShardTail> ends;
   ends.reserve(head.ends.size());
   for (const keys::ShardTail& end : head.ends) ends.push_back({0, end.epoch, 0, {}, end.index});
   Selection selection{ends, until, take};
   TimeMs complete_at = 0;
   const auto fault = [&](std::string why) {
-    return tl::unexpected{ReadFault{std::move(why), complete_at}};
+    return std::unexpected{ReadFault{std::move(why), complete_at}};
   };
   const TimeMs wanted = until.value_or(std::numeric_limits<TimeMs>::max());
   Prefetcher segments{archive, chain.name};
   for (std::uint64_t number = 1; complete_at < wanted; ++number) {
     auto read = segments.next();
     if (!read && read.error().cause == ObjectFault::Cause::damage) return fault(read.error().why);
-    if (!read) return tl::unexpected{ReadFault{read.error().why}};
+    if (!read) return std::unexpected{ReadFault{read.error().why}};
     std::optional<Segment>& segment = *read;
     if (!segment && number <= head.segments)
       return fault(chain.name.segment(number) + " is missing");
@@ -127,10 +127,10 @@ tl::expected<Head, ReadFault> read_chain(const Archive& archive, const Chain& ch
     auto items = follow(*std::move(segment), ends);
     if (!items) return fault(chain.name.segment(number) + " does not continue its chain");
     if (auto taken = selection.add(*std::move(items), ends); !taken)
-      return tl::unexpected{ReadFault{taken.error()}};
+      return std::unexpected{ReadFault{taken.error()}};
     complete_at = std::max(complete_at, reached);
   }
-  if (auto taken = selection.flush(); !taken) return tl::unexpected{ReadFault{taken.error()}};
+  if (auto taken = selection.flush(); !taken) return std::unexpected{ReadFault{taken.error()}};
   head.ends = selection.ends();
   head.complete_at = std::min(complete_at, wanted);
   return head;

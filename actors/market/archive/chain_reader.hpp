@@ -21,15 +21,16 @@ struct ReadFault {
 };
 
 // The head that describes the shop: the chain's own or, if that is lost, its first one.
-[[nodiscard]] tl::expected<Head, ReadFault> usable_head(const Archive& archive, const Chain& chain);
+[[nodiscard]] std::expected<Head, ReadFault> usable_head(const Archive& archive,
+                                                         const Chain& chain);
 
 using TakeRecords = std::function<Result<void>(std::vector<MergedRecords::Item>)>;
 
 // Checks the segments and passes on their records, up to those of `until`. Without it, all are
 // read. The result is `head` with the ends of those records, and the time until which they are
 // complete.
-[[nodiscard]] tl::expected<Head, ReadFault> read_chain(const Archive& archive, const Chain& chain,
-                                                       Head head, std::optional<TimeMs> until,
-                                                       const TakeRecords& take);
+[[nodiscard]] std::expected<Head, ReadFault> read_chain(const Archive& archive, const Chain& chain,
+                                                        Head head, std::optional<TimeMs> until,
+                                                        const TakeRecords& take);
 
 }  // namespace usher::archive

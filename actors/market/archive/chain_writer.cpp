@@ -11,15 +11,15 @@ namespace {
 
 constexpr std::int64_t us_per_ms = 1'000;
 
-tl::unexpected<std::string> written_by_another(const std::string& name) {
-  return tl::unexpected{name + " exists already: an earlier attempt or another node wrote it"};
+std::unexpected<std::string> written_by_another(const std::string& name) {
+  return std::unexpected{name + " exists already: an earlier attempt or another node wrote it"};
 }
 
 Result<bool> continues(const ShardSource& source, const keys::ShardTail& end) {
   if (end.next > source.end.next) return false;
   if (end.next == source.end.next) return end.last_hash == source.end.last_hash;
   if (end.next == 0) return true;
-  return source.read(end.next - 1).map([&](const std::vector<std::string>& records) {
+  return source.read(end.next - 1).transform([&](const std::vector<std::string>& records) {
     return !records.empty() && chain_hash_of(records.front()) == end.last_hash;
   });
 }
@@ -32,9 +32,9 @@ ChainWriter::ChainWriter(const Archive& archive, ChainName name, Head head)
 Result<ChainWriter> ChainWriter::begin(const Archive& archive, ChainName name, const Cut& cut) {
   ChainWriter writer{archive, name, Head{.ends = std::vector<keys::ShardTail>(cut.sources.size())}};
   static_cast<void>(writer.news_in(cut));
-  if (auto written = writer.write_head(cut); !written) return tl::unexpected{written.error()};
+  if (auto written = writer.write_head(cut); !written) return std::unexpected{written.error()};
   const auto is_created = archive.create(name.segment(0), encode(writer.head_));
-  if (!is_created) return tl::unexpected{is_created.error()};
+  if (!is_created) return std::unexpected{is_created.error()};
   if (!*is_created) return written_by_another(name.segment(0));
   return writer;
 }
@@ -42,13 +42,13 @@ Result<ChainWriter> ChainWriter::begin(const Archive& archive, ChainName name, c
 Result<std::optional<ChainWriter>> ChainWriter::resume(const Archive& archive, ChainName name,
                                                        Head head, const Cut& cut) {
   const auto first = archive.bucket().get(name.segment(0));
-  if (!first) return tl::unexpected{first.error()};
+  if (!first) return std::unexpected{first.error()};
   if (!first->has_value() || head.ends.size() != cut.sources.size()) return std::nullopt;
   // The last writer may have stopped between a segment and the head.
   for (;; ++head.segments) {
     auto read = archive.segment(name, head.segments + 1);
     if (!read && read.error().cause == ObjectFault::Cause::bucket)
-      return tl::unexpected{read.error().why};
+      return std::unexpected{read.error().why};
     if (!read) return std::nullopt;
     std::optional<Segment>& segment = *read;
     if (!segment) break;
@@ -60,7 +60,7 @@ Result<std::optional<ChainWriter>> ChainWriter::resume(const Archive& archive, C
   for (std::size_t shard = 0; shard < head.ends.size(); ++shard) {
     const auto& source = cut.sources[shard];
     const auto is_continued = source ? continues(*source, head.ends[shard]) : true;
-    if (!is_continued) return tl::unexpected{is_continued.error()};
+    if (!is_continued) return std::unexpected{is_continued.error()};
     if (!*is_continued) return std::nullopt;
   }
   head.written_at = 0;  // so that it is written again
@@ -88,7 +88,7 @@ Result<bool> ChainWriter::append(const Cut& cut, const std::function<bool()>& sh
   MergedRecords merged{sources, head_.ends};
   for (bool has_more = true; has_more;) {
     auto page = merged.next_page();
-    if (!page) return tl::unexpected{page.error()};
+    if (!page) return std::unexpected{page.error()};
     has_more = !page->empty();
     for (MergedRecords::Item& item : *page) {
       keys::ShardTail& end = head_.ends[item.record.shard];
@@ -96,7 +96,7 @@ Result<bool> ChainWriter::append(const Cut& cut, const std::function<bool()>& sh
       if (bytes >= segment_bytes && begins_commit) {
         if (is_whole) segment.complete_at = item.record.time / us_per_ms - 1;
         if (auto written = write(std::exchange(segment, {}), cut); !written)
-          return tl::unexpected{written.error()};
+          return std::unexpected{written.error()};
         if (should_pause()) return false;
         bytes = 0;
       }
@@ -117,14 +117,14 @@ Result<bool> ChainWriter::append(const Cut& cut, const std::function<bool()>& sh
     written = write(std::move(segment), cut);
   else if (is_head_due)
     written = check_beginning().and_then([&] { return write_head(cut); });
-  return written.map([] { return true; });
+  return written.transform([] { return true; });
 }
 
 // A replaced disk or an emptied bucket accepts further objects without complaint.
 Result<void> ChainWriter::check_beginning() const {
   const auto first = archive_->bucket().get(name_.segment(0));
-  if (!first) return tl::unexpected{first.error()};
-  if (!first->has_value()) return tl::unexpected{"chain " + name_.text() + " has disappeared"};
+  if (!first) return std::unexpected{first.error()};
+  if (!first->has_value()) return std::unexpected{"chain " + name_.text() + " has disappeared"};
   return {};
 }
 
@@ -133,7 +133,7 @@ Result<void> ChainWriter::write(Segment segment, const Cut& cut) {
   head_.complete_at = segment.complete_at = std::max(head_.complete_at, segment.complete_at);
   const std::string name = name_.segment(++head_.segments);
   const auto is_created = archive_->create(name, encode(segment));
-  if (!is_created) return tl::unexpected{is_created.error()};
+  if (!is_created) return std::unexpected{is_created.error()};
   if (!*is_created) return written_by_another(name);
   return write_head(cut);
 }

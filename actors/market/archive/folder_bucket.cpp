@@ -17,9 +17,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-tl::unexpected<std::string> file_fault(const char* what, const fs::path& path, int number = errno) {
-  return tl::unexpected{"cannot " + std::string{what} + " " + path.string() + ": " +
-                        std::generic_category().message(number)};
+std::unexpected<std::string> file_fault(const char* what, const fs::path& path,
+                                        int number = errno) {
+  return std::unexpected{"cannot " + std::string{what} + " " + path.string() + ": " +
+                         std::generic_category().message(number)};
 }
 
 bool write_and_close(int file, std::string_view bytes) {
@@ -65,7 +66,7 @@ class Folder final : public Bucket {
   }
 
   Result<void> replace(const std::string& name, const std::string& bytes) override {
-    return store(name, bytes, ::rename).map([](bool) {});
+    return store(name, bytes, ::rename).transform([](bool) {});
   }
 
   Result<void> remove(const std::string& name) override {
@@ -92,7 +93,7 @@ class Folder final : public Bucket {
     std::error_code failed;
     if (fs::is_directory(folder, failed)) return {};
     if (std::string fault = fault_of_disk(root_); !fault.empty())
-      return tl::unexpected{std::move(fault)};
+      return std::unexpected{std::move(fault)};
     fs::create_directories(folder, failed);
     if (failed) return file_fault("create", folder, failed.value());
     return sync_folder(root_);
@@ -102,10 +103,10 @@ class Folder final : public Bucket {
   template <class Publish>
   Result<bool> store(const std::string& name, const std::string& bytes, Publish publish) const {
     const fs::path path = root_ / name;
-    if (auto made = make_folder(path.parent_path()); !made) return tl::unexpected{made.error()};
+    if (auto made = make_folder(path.parent_path()); !made) return std::unexpected{made.error()};
     // The node's own data may be on the same disk.
     if (std::string fault = fault_of_room(root_, bytes.size()); !fault.empty())
-      return tl::unexpected{std::move(fault)};
+      return std::unexpected{std::move(fault)};
     std::string temporary = (root_ / ".unfinished-XXXXXX").string();
     const int file = ::mkostemp(temporary.data(), O_CLOEXEC);
     if (file < 0) return file_fault("write", path);
@@ -113,7 +114,7 @@ class Folder final : public Bucket {
         write_and_close(file, bytes) && publish(temporary.c_str(), path.c_str()) == 0;
     const int cause = errno;
     ::unlink(temporary.c_str());
-    if (is_stored) return sync_folder(path.parent_path()).map([] { return true; });
+    if (is_stored) return sync_folder(path.parent_path()).transform([] { return true; });
     if (cause == EEXIST) return false;
     return file_fault("write", path, cause);
   }

@@ -82,16 +82,16 @@ class S3 final : public Bucket {
     const auto answer = send("PUT", path_of(name), &bytes, "If-None-Match: *");
     if (answer && (answer->status == 200 || answer->status == 412)) return answer->status == 200;
     if (answer && (answer->status == 501 || code_in(*answer) == "NotImplemented"))
-      return tl::unexpected{options_.url +
-                            " does not support conditional writes (If-None-Match), which the "
-                            "archive needs. Use another service, or a folder"};
+      return std::unexpected{options_.url +
+                             " does not support conditional writes (If-None-Match), which the "
+                             "archive needs. Use another service, or a folder"};
     return fault("write " + name + " to", answer);
   }
 
   // The object stays, so that a versioned bucket keeps only one.
   Result<bool> protects_objects() override {
     const auto is_refused = [this] {
-      return create("write-test", "usher\n").map([](bool is_created) { return !is_created; });
+      return create("write-test", "usher\n").transform([](bool is_created) { return !is_created; });
     };
     return is_refused().and_then(
         [&](bool was_refused) { return was_refused ? true : is_refused(); });
@@ -127,13 +127,13 @@ class S3 final : public Bucket {
       if (texts_after("<IsTruncated>", answer->body) != std::vector<std::string>{"true"})
         return names;
       if (after == before)
-        return tl::unexpected{options_.url +
-                              " has too many other objects: use a prefix of its own"};
+        return std::unexpected{options_.url +
+                               " has too many other objects: use a prefix of its own"};
     }
   }
 
  private:
-  using Answer = tl::expected<HttpsAnswer, NoAnswer>;
+  using Answer = std::expected<HttpsAnswer, NoAnswer>;
   static constexpr DurationMs request_ms_max = 60'000;
 
   [[nodiscard]] std::string path_of(const std::string& name) const { return "/" + prefix_ + name; }
@@ -144,12 +144,13 @@ class S3 final : public Bucket {
     return codes.empty() ? std::string{} : codes.front().substr(0, code_bytes_max);
   }
 
-  [[nodiscard]] tl::unexpected<std::string> fault(const std::string& what,
-                                                  const Answer& answer) const {
+  [[nodiscard]] std::unexpected<std::string> fault(const std::string& what,
+                                                   const Answer& answer) const {
     const std::string why = answer ? "status " + std::to_string(answer->status) + " " +
                                          code_in(*answer) + std::string{advice_on(code_in(*answer))}
                                    : answer.error().why;
-    return tl::unexpected{"cannot " + what + " " + options_.url + ": " + std::string{trimmed(why)}};
+    return std::unexpected{"cannot " + what + " " + options_.url + ": " +
+                           std::string{trimmed(why)}};
   }
 
   // 409 says that another request for the object was under way.
@@ -171,7 +172,7 @@ class S3 final : public Bucket {
       // A list that fails after its status line still has status 200.
       if (answer && answer->status == 200 && target.starts_with('?') &&
           !answer->body.contains("</ListBucketResult>"))
-        answer = tl::unexpected{NoAnswer{"the answer is not a complete list of objects"}};
+        answer = std::unexpected{NoAnswer{"the answer is not a complete list of objects"}};
       if (!may_pass(answer) || attempts >= options_.attempts_max || Steady::now() >= give_up_at)
         return answer;
       for (const auto until = Steady::now() + pause; Steady::now() < until;) {
@@ -209,7 +210,7 @@ class S3 final : public Bucket {
 }  // namespace
 
 Result<std::unique_ptr<Bucket>> open_bucket(const BucketOptions& options) {
-  const tl::unexpected<std::string> malformed{
+  const std::unexpected<std::string> malformed{
       "must be file:///FOLDER, s3://BUCKET/PREFIX or https://HOST/BUCKET/PREFIX; a bucket and its "
       "prefix have only letters, digits and - . _ /"};
   constexpr std::string_view separator = "://";
@@ -238,10 +239,10 @@ Result<std::unique_ptr<Bucket>> open_bucket(const BucketOptions& options) {
   if (path == "/" || !is_plain_path(path) || path.contains("//") || path.contains("./"))
     return malformed;
   if (!base_url(endpoint) || !is_plain_path(complete.region))
-    return tl::unexpected<std::string>{
+    return std::unexpected<std::string>{
         "AWS_ENDPOINT_URL must be like https://HOST, and AWS_REGION like eu-central-1"};
   if (options.key_id.empty() || options.secret.empty())
-    return tl::unexpected<std::string>{
+    return std::unexpected<std::string>{
         "a bucket needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY"};
   const std::size_t bucket_end = path.find('/');
   return std::make_unique<S3>(std::move(complete), endpoint + "/" + path.substr(0, bucket_end),

@@ -82,7 +82,7 @@ struct FoundOrders {
   }
   [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
     const auto ids = candidates(node, scan);
-    if (!ids) return tl::unexpected{ids.error()};
+    if (!ids) return std::unexpected{ids.error()};
     Page<Item> page;
     for (auto each = ids->rbegin(); each != ids->rend() && page.rows.size() < rows_max; ++each) {
       const ShardNumber shard = node.runtime.shards.shard_of(each->slot());
@@ -122,7 +122,7 @@ struct GuestOrders {
     for (ShardNumber shard = 0; shard < journal.shard_count(); ++shard) {
       if (!scan.covers(shard)) continue;
       auto found = node.totals.find_contacts(shard, {{}, address, {}, 0, /*is_address=*/true});
-      if (!found) return tl::unexpected{found.error()};
+      if (!found) return std::unexpected{found.error()};
       ids.merge(*found);
     }
     Page<Item> page;

@@ -20,7 +20,7 @@ Task<> check_holders(Invocation call, OrderId id, UserId buyer, std::vector<Want
   for (const WantedMove& move : moves) {
     const auto ticket = co_await attempt(call.market.tickets.get(move.from, call.deadline()));
     if (!ticket && !is(ticket.error(), Rejection::not_found))
-      co_return tl::unexpected{ticket.error()};
+      co_return std::unexpected{ticket.error()};
     const Ticket::Hold* sale = ticket ? ticket->state->sale() : nullptr;
     if (sale && sale->order == id) holders.insert(sale->holder.value_or(buyer));
   }

@@ -93,7 +93,7 @@ Task<> redirect_others(Invocation call, OrderId id, Seen<Order> order, std::stri
         read->state->contact->email == wrong)
       moved = co_await attempt(redirect(call, other, *read->state, email));
     if (!moved && std::holds_alternative<Failure>(moved.error().why))
-      co_return tl::unexpected{moved.error()};
+      co_return std::unexpected{moved.error()};
   }
   co_return {};
 }
@@ -161,7 +161,7 @@ Task<std::vector<OrderId>> claim_orders_of(Invocation call, std::string address)
     const auto added = co_await attempt(claim_order(call, row.id, row.state.guest.value().link_at));
     if (added) claimed.push_back(row.id);
     if (!added && std::holds_alternative<Failure>(added.error().why))
-      co_return tl::unexpected{added.error()};
+      co_return std::unexpected{added.error()};
   }
   co_return claimed;
 }

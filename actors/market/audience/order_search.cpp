@@ -44,7 +44,7 @@ Task<> each_ticket(Invocation call, ShowId show, TicketVisit visit) {
 Task<Ids> by_account(Invocation call, UserId seller, std::string address) {
   const Email name{mailbox_name(address)};
   const auto account = co_await attempt(find_account(call, name));
-  if (has_failed(account)) co_return tl::unexpected{account.error()};
+  if (has_failed(account)) co_return std::unexpected{account.error()};
   Ids ids;
   if (!account) co_return ids;
   const UserId user = account->state.user;
@@ -65,7 +65,7 @@ Task<Ids> by_account(Invocation call, UserId seller, std::string address) {
 
 Task<Ids> by_ticket(Invocation call, TicketId id) {
   const auto ticket = co_await attempt(call.market.tickets.get(id, call.deadline()));
-  if (has_failed(ticket)) co_return tl::unexpected{ticket.error()};
+  if (has_failed(ticket)) co_return std::unexpected{ticket.error()};
   Ids ids;
   if (!ticket) co_return ids;
   if (ticket->state->hold) ids.insert(ticket->state->hold->order);
@@ -140,7 +140,7 @@ Task<Ids> by_door_reference(Invocation call, UserId seller, std::string text,
   for (const ShowId& show : shows) {
     if (!ids.empty() || examined >= reference_tickets_max) break;
     const auto read = co_await attempt(each_ticket(call, show, look));
-    if (has_failed(read)) co_return tl::unexpected{read.error()};
+    if (has_failed(read)) co_return std::unexpected{read.error()};
   }
   is_truncated = examined >= reference_tickets_max;
   co_return ids;
@@ -161,7 +161,7 @@ Task<Ids> by_seat(Invocation call, ShowId show, std::string text) {
     return true;
   };
   const auto read = co_await attempt(each_ticket(call, show, look));
-  if (has_failed(read)) co_return tl::unexpected{read.error()};
+  if (has_failed(read)) co_return std::unexpected{read.error()};
   co_return in_section.empty() ? anywhere : in_section;
 }
 
@@ -202,7 +202,7 @@ Task<SearchResult> search_orders(Invocation call, UserId seller, std::string tex
   for (auto id = ids.rbegin(); id != ids.rend() && added <= AudienceService::found_max; ++id) {
     if (std::ranges::contains(rows, *id, &OrderRow::id)) continue;
     const auto order = co_await attempt(call.market.orders.get(*id, call.deadline()));
-    if (order_search::has_failed(order)) co_return tl::unexpected{order.error()};
+    if (order_search::has_failed(order)) co_return std::unexpected{order.error()};
     if (!order || !is_searched(*order->state, seller, show)) continue;
     rows.push_back({*id, order->version, *order->state});
     ++added;

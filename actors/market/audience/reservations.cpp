@@ -43,7 +43,7 @@ Task<Seen<Order>> move_deadline(Invocation call, OrderId id, TimeMs deadline) {
   for (const OrderId& night : season->nights) {
     const auto other = co_await attempt(call.market.orders.ask(night, move, call.ask_options()));
     if (!other && std::holds_alternative<Failure>(other.error().why))
-      co_return tl::unexpected{other.error()};
+      co_return std::unexpected{other.error()};
   }
   co_return moved;
 }

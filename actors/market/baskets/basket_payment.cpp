@@ -58,7 +58,7 @@ Task<> prepare_order(Invocation call, OrderId id, Basket basket, BasketPart part
       co_await attempt(call.market.orders.ask(part.order, start, call.ask_options()));
   if (prepared) co_return {};
   const Refusal why = co_await explained(call, order, prepared.error());
-  co_return tl::unexpected{why};
+  co_return std::unexpected{why};
 }
 
 Task<> prepare_tickets(Invocation call, OrderId id, BasketPart part) {
@@ -74,7 +74,7 @@ Task<> prepare_gift_card(Invocation call, OrderId id, BasketPart part) {
       co_await attempt(call.market.orders.ask(part.order, reserve, call.ask_options()));
   if (prepared) co_return {};
   if (!is(prepared.error(), Rejection::refund_too_large))
-    co_return tl::unexpected{prepared.error()};
+    co_return std::unexpected{prepared.error()};
   co_return rejected_as(Rejection::basket_refused,
                         phrase("This gift card no longer has that much. Nothing was charged"));
 }
@@ -164,7 +164,7 @@ Task<> make_way(Invocation call, BasketRequest request, std::string token) {
 Answered<void> check_remainder(const Invocation& call, Money due, const BasketAttempt& wanted,
                                bool is_at_counter) {
   const auto refuse = [](const Phrase& why, const char* field) {
-    return at_field(rejected_as(Rejection::basket_refused, why).value(), field);
+    return at_field(rejected_as(Rejection::basket_refused, why).error(), field);
   };
   if (wanted.due.value_or(due) != due)
     return refuse(phrase("The amount to pay has changed. Nothing was charged"), "due");
@@ -190,7 +190,7 @@ Task<std::optional<Seen<Order>>> earlier_basket(Invocation call, BasketAttempt w
   const auto basket = co_await attempt(current_order(call, wanted.id));
   if (basket && basket->state->basket) co_return std::optional{*basket};
   if (basket) co_return rejected_as(Rejection::already_exists);
-  if (!is(basket.error(), Rejection::not_found)) co_return tl::unexpected{basket.error()};
+  if (!is(basket.error(), Rejection::not_found)) co_return std::unexpected{basket.error()};
   co_return std::nullopt;
 }
 

@@ -36,8 +36,8 @@ struct Member {
   std::uint64_t position = 0;
 };
 
-tl::unexpected<Refusal> refused(const Phrase& why, Kind kind, std::uint64_t position) {
-  return at_field(rejected_as(Rejection::basket_refused, why).value(),
+std::unexpected<Refusal> refused(const Phrase& why, Kind kind, std::uint64_t position) {
+  return at_field(rejected_as(Rejection::basket_refused, why).error(),
                   field_of({.kind = kind, .order = {}, .amount = {}, .position = position}));
 }
 
@@ -198,7 +198,7 @@ Answered<BasketPlan> with_remainder(const Invocation& call, BasketPlan plan,
   const PayoutRules payouts = call.market.payments.payout_rules();
   const bool has_credit = basket.sum_of(Kind::tickets) != Money{};
   const auto refuse = [](const Phrase& why) {
-    return at_field(rejected_as(Rejection::basket_refused, why).value(), "due");
+    return at_field(rejected_as(Rejection::basket_refused, why).error(), "due");
   };
   const Money due = basket.remainder();
   if (has_credit && due == Money{}) return plan;
@@ -272,7 +272,7 @@ Task<BasketPlan> with_tickets(Invocation call, BasketPlan plan, SurrenderedTicke
     if (is(why, Rejection::payment_disputed))
       set_message(why, phrase("The payment behind it is disputed or was charged back"));
     why = co_await explained(call, old, why);
-    co_return tl::unexpected{why};
+    co_return std::unexpected{why};
   }
   co_await require_undisputed_sources(call, old);
   const Order::State& order = offered->state->order.value();

@@ -191,7 +191,7 @@ Task<Seen<Order>> refund_basket(Invocation call, OrderId id, RefundId refund) {
     if (!refunded && !refusal) refusal = refunded.error();
     co_await attempt(follow_baskets(call, order.id));
   }
-  if (refusal) co_return tl::unexpected{*refusal};
+  if (refusal) co_return std::unexpected{*refusal};
   co_return co_await current_order(call, id);
 }
 

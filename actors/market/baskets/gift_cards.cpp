@@ -59,7 +59,7 @@ Task<OrderRow> find_gift_card(Invocation call, std::string typed) {
   const auto id = gift_card_id(typed);
   if (!id) co_return rejected_as(Rejection::unknown_gift_card);
   const auto card = co_await attempt(current_order(call, *id));
-  if (!card && !is(card.error(), Rejection::not_found)) co_return tl::unexpected{card.error()};
+  if (!card && !is(card.error(), Rejection::not_found)) co_return std::unexpected{card.error()};
   if (!card || !card->state->gift_card || !card->state->captured_payment())
     co_return rejected_as(Rejection::unknown_gift_card);
   co_return OrderRow{*id, card->version, *card->state};

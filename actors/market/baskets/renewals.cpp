@@ -73,7 +73,7 @@ Task<OrderId> purchase_for(Invocation call, Season season, OrderId former) {
     auto read = co_await attempt(current_order(call, nights.front()));
     const bool is_dropped = read && read->state->status == Order::Status::cancelled;
     if (is_dropped) read = co_await attempt(current_order(call, nights.back()));
-    if (!read && !is(read.error(), Rejection::not_found)) co_return tl::unexpected{read.error()};
+    if (!read && !is(read.error(), Rejection::not_found)) co_return std::unexpected{read.error()};
     if (read || !is_dropped) co_return id;
   }
   co_return rejected_as(Rejection::order_cancelled, phrase("The seats are no longer reserved"));
@@ -128,7 +128,7 @@ Task<Renewals> reserve_renewals(Invocation call, SeasonDates dates, WantedRenewa
   co_await authorise(call, Action::manage_show, dates.seller);
   const auto former = co_await attempt(read_season(call, dates.seller, wanted.from));
   if (!former && !is(former.error(), Rejection::not_found))
-    co_return tl::unexpected{former.error()};
+    co_return std::unexpected{former.error()};
   if (!former || wanted.from == dates.season.id)
     co_return at_field(
         rejected_as(Rejection::invalid_season, phrase("Choose another of your seasons to renew"))
@@ -145,7 +145,7 @@ Task<Renewals> reserve_renewals(Invocation call, SeasonDates dates, WantedRenewa
     if (!row.state.season() || row.state.season()->season != wanted.from) continue;
     const auto renewed = co_await attempt(renewals::renew(call, next, row.state));
     if (!renewed && std::holds_alternative<Failure>(renewed.error().why))
-      co_return tl::unexpected{renewed.error()};
+      co_return std::unexpected{renewed.error()};
     if (!renewed) done.failed.push_back({row.id, renewed.error()});
     if (renewed.value_or(false)) ++done.reserved;
   }

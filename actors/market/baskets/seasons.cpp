@@ -29,8 +29,8 @@ Phrase night_name(const Show::State& show) {
                 time_phrase(show.details.starts_at, show.details.time_zone));
 }
 
-tl::unexpected<Refusal> invalid(const Phrase& why, const std::string& field) {
-  return at_field(rejected_as(Rejection::invalid_season, why).value(), field);
+std::unexpected<Refusal> invalid(const Phrase& why, const std::string& field) {
+  return at_field(rejected_as(Rejection::invalid_season, why).error(), field);
 }
 
 // A renamed category keeps its price in the season.
@@ -222,7 +222,7 @@ Task<Season> save_season(Invocation call, UserId seller, Season season) {
   if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
   std::ranges::sort(season.shows);
   const auto shows = co_await attempt(seasons::shows_of(call, season, /*is_current=*/true));
-  if (!shows && !is(shows.error(), Rejection::not_found)) co_return tl::unexpected{shows.error()};
+  if (!shows && !is(shows.error(), Rejection::not_found)) co_return std::unexpected{shows.error()};
   const auto is_own = [&seller](const Seen<Show>& show) { return show.state->seller == seller; };
   if (!shows || !std::ranges::all_of(*shows, is_own))
     co_return seasons::invalid(phrase("A season can only have your own shows"), "showIds");
@@ -232,7 +232,7 @@ Task<Season> save_season(Invocation call, UserId seller, Season season) {
   auto saved = co_await attempt(call.market.venues.change(seller, save, call.ask_options()));
   if (!saved && is(saved.error(), Rejection::invalid_show))
     co_return seasons::invalid(message_of(saved.error()), "name");
-  if (!saved) co_return tl::unexpected{saved.error()};
+  if (!saved) co_return std::unexpected{saved.error()};
   co_return season;
 }
 
@@ -243,7 +243,7 @@ Task<SeasonDates> read_season(Invocation call, UserId seller, SeasonId id) {
   if (!season->is_on_sale) {
     const auto allowed = co_await attempt(authorise(call, Action::view_sale, seller));
     if (!allowed && std::holds_alternative<Failure>(allowed.error().why))
-      co_return tl::unexpected{allowed.error()};
+      co_return std::unexpected{allowed.error()};
     if (!allowed) co_return rejected_as(Rejection::not_found);
   }
   auto shows = co_await seasons::shows_of(call, *season, /*is_current=*/false);
@@ -314,7 +314,7 @@ Task<OrderRow> order_season(Invocation call, SeasonDates dates, SeasonOrder want
       continue;
     }
     Refusal refusal = held.error();
-    if (std::holds_alternative<Failure>(refusal.why)) co_return tl::unexpected{refusal};
+    if (std::holds_alternative<Failure>(refusal.why)) co_return std::unexpected{refusal};
     night.nights.resize(night.position + (is_placed ? 1 : 0));
     co_await attempt(seasons::drop_nights(call, night.nights));
     const Phrase name = seasons::night_name(*dates.shows[night.position].state);
@@ -326,7 +326,7 @@ Task<OrderRow> order_season(Invocation call, SeasonDates dates, SeasonOrder want
     if (const Phrase why = message_of(refusal);
         !why.empty() && !is(refusal, Rejection::invalid_answer))
       set_message(refusal, phrase("{0}: {1}", name, why));
-    co_return tl::unexpected{refusal};
+    co_return std::unexpected{refusal};
   }
   co_return OrderRow{night.nights.back(), last.version, *last.state};
 }

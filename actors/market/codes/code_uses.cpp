@@ -31,7 +31,7 @@ bool was_placed_by(const Order::State& order, const OrderId& attempt) {
 // It is overdue, so an order that does not exist can no longer be placed (V2).
 Task<Seen<Voucher>> check(Invocation call, VoucherId id, Voucher::Reservation reserved) {
   const auto order = co_await attempt(call.market.orders.get(reserved.order, call.deadline()));
-  if (!order && !is(order.error(), Rejection::not_found)) co_return tl::unexpected{order.error()};
+  if (!order && !is(order.error(), Rejection::not_found)) co_return std::unexpected{order.error()};
   Voucher::Command outcome = Voucher::Settle{reserved.attempt, false};
   if (order && was_placed_by(*order->state, reserved.attempt)) {
     const Order::State& state = *order->state;
@@ -61,7 +61,7 @@ Task<FoundCode> find_code(Invocation call, ShowId show, std::string text) {
     co_return rejected_as(Rejection::not_found);
   const VoucherId id = voucher_named(seen.state->seller, text);
   const auto found = co_await attempt(call.market.vouchers.get(id, call.deadline()));
-  if (!found && !is(found.error(), Rejection::not_found)) co_return tl::unexpected{found.error()};
+  if (!found && !is(found.error(), Rejection::not_found)) co_return std::unexpected{found.error()};
   if (!found) co_return rejected_as(Rejection::unknown_code);
   std::vector<Voucher::Scope> scopes(1, show);
   if (const auto& origin = seen.state->origin) scopes.emplace_back(origin->production.bytes());
@@ -73,7 +73,7 @@ Task<FoundCode> find_code(Invocation call, ShowId show, std::string text) {
       code.id = code_uses::sibling_of(id, scope);
       const auto sibling = co_await attempt(call.market.vouchers.get(code.id, call.deadline()));
       if (!sibling && is(sibling.error(), Rejection::not_found)) continue;
-      if (!sibling) co_return tl::unexpected{sibling.error()};
+      if (!sibling) co_return std::unexpected{sibling.error()};
       code.voucher = sibling->state;
     }
     const Voucher::Terms& terms = code.voucher->terms;
@@ -93,7 +93,7 @@ Task<VoucherRow> create_code(Invocation call, Voucher::Create wanted) {
     id = code_uses::sibling_of(id, add.scope);
     created = co_await attempt(code_uses::tell(call, id, wanted));
   }
-  if (!created) co_return tl::unexpected{created.error()};
+  if (!created) co_return std::unexpected{created.error()};
   co_return VoucherRow{id, created->version, *created->state};
 }
 

@@ -36,18 +36,18 @@ void Hosted<Voucher>::explain(Refusal& refusal, const Voucher::State* state,
 
 // An attempt is open if its last event reserved it. So this reads the stream backwards, and stops
 // at the oldest open reservation.
-tl::expected<AnyState, StorageError> Hosted<Voucher>::complete_state(
+std::expected<AnyState, StorageError> Hosted<Voucher>::complete_state(
     const Journal& journal, ShardNumber shard, std::string_view stream, Version version,
     const AnyState& stored, Reach reach) {
   if (state_as<Voucher>(stored.get())->omitted == 0) return stored;
-  if (reach == Reach::memory) return tl::unexpected{StorageError::not_in_memory};
+  if (reach == Reach::memory) return std::unexpected{StorageError::not_in_memory};
   const auto state = std::make_shared<Voucher::State>(*state_as<Voucher>(stored.get()));
   std::set<OrderId> seen;
   while (version > 0 && state->omitted > 0) {
     const Version page = std::min<Version>(version, replay_page_records);
     version -= page;
     const auto records = journal.read_stream(shard, stream, version, page);
-    if (!records) return tl::unexpected{records.error()};
+    if (!records) return std::unexpected{records.error()};
     if (records->size() != page) return nullptr;
     for (auto each = records->rbegin(); each != records->rend() && state->omitted > 0; ++each) {
       const auto event = decode_event<Voucher>(each->type, each->schema, each->payload);

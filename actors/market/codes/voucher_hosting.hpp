@@ -16,11 +16,11 @@ struct Hosted<Voucher> : HostedPlainly<Voucher> {
   static void explain(Refusal& refusal, const Voucher::State* state,
                       const Voucher::Command& command);
   // Gives a summary its reservations back. See StateReader::complete.
-  static tl::expected<AnyState, StorageError> complete_state(const Journal& journal,
-                                                             ShardNumber shard,
-                                                             std::string_view stream,
-                                                             Version version,
-                                                             const AnyState& stored, Reach reach);
+  static std::expected<AnyState, StorageError> complete_state(const Journal& journal,
+                                                              ShardNumber shard,
+                                                              std::string_view stream,
+                                                              Version version,
+                                                              const AnyState& stored, Reach reach);
   static bool is_repeatable(const Voucher::Command& command) {
     return std::holds_alternative<Voucher::Settle>(command);
   }

@@ -45,25 +45,25 @@ inline void set_message(Refusal& refusal, const Phrase& message) {
   return Phrase::from_bytes(refusal.code);
 }
 
-[[nodiscard]] inline tl::unexpected<Refusal> rejected_as(Rejection why,
-                                                         const Phrase& message = {}) {
+[[nodiscard]] inline std::unexpected<Refusal> rejected_as(Rejection why,
+                                                          const Phrase& message = {}) {
   Refusal refusal{why, 0, {}};
   if (!message.empty()) set_message(refusal, message);
-  return tl::unexpected(std::move(refusal));
+  return std::unexpected(std::move(refusal));
 }
 
-[[nodiscard]] inline tl::unexpected<Refusal> refusal_of(const AnswerFault& fault) {
+[[nodiscard]] inline std::unexpected<Refusal> refusal_of(const AnswerFault& fault) {
   auto refused = rejected_as(Rejection::invalid_answer, fault.message);
-  refused.value().detail = fault.field;
+  refused.error().detail = fault.field;
   return refused;
 }
 
 // Names the field of the request that a rejection is about. It takes the place of the English text,
 // so the refusal must not go to a node of release 0.4.0.
 inline constexpr char field_mark = '\x1f';
-[[nodiscard]] inline tl::unexpected<Refusal> at_field(Refusal refusal, const std::string& field) {
+[[nodiscard]] inline std::unexpected<Refusal> at_field(Refusal refusal, const std::string& field) {
   if (std::holds_alternative<Rejection>(refusal.why)) refusal.detail = field_mark + field;
-  return tl::unexpected(std::move(refusal));
+  return std::unexpected(std::move(refusal));
 }
 
 [[nodiscard]] inline bool is(const Refusal& refusal, Rejection rejection) {

@@ -23,20 +23,20 @@ namespace usher {
 #endif
 template <class A>
 struct EventCodec {
-  using Decoded = tl::expected<typename A::Event, CodecError>;
+  using Decoded = std::expected<typename A::Event, CodecError>;
   friend NewRecord encode_with(EventCodec, const typename A::Event& event);
   friend Decoded decode_with(EventCodec, std::uint16_t type, std::uint16_t schema,
                              std::string_view payload);
 };
 template <class A>
 struct StateCodec {
-  using Decoded = tl::expected<typename A::State, CodecError>;
+  using Decoded = std::expected<typename A::State, CodecError>;
   friend std::string encode_with(StateCodec, const typename A::State& state);
   friend Decoded decode_with(StateCodec, std::string_view bytes);
 };
 template <class A>
 struct CommandCodec {
-  using Decoded = tl::expected<typename A::Command, CodecError>;
+  using Decoded = std::expected<typename A::Command, CodecError>;
   friend std::string encode_with(CommandCodec, const typename A::Command& command);
   friend Decoded decode_with(CommandCodec, std::string_view bytes);
   friend bool all_nodes_read_with(CommandCodec, const typename A::Command& command);
@@ -48,8 +48,8 @@ template <class Event, class A = ShopStreams::OwnerOfEvent<Event>>
   return encode_with(EventCodec<A>{}, event);
 }
 template <class A>
-tl::expected<typename A::Event, CodecError> decode_event(std::uint16_t type, std::uint16_t schema,
-                                                         std::string_view payload) {
+std::expected<typename A::Event, CodecError> decode_event(std::uint16_t type, std::uint16_t schema,
+                                                          std::string_view payload) {
   return decode_with(EventCodec<A>{}, type, schema, payload);
 }
 template <class State, class A = ShopStreams::OwnerOfState<State>>
@@ -57,7 +57,7 @@ template <class State, class A = ShopStreams::OwnerOfState<State>>
   return encode_with(StateCodec<A>{}, state);
 }
 template <class A>
-tl::expected<typename A::State, CodecError> decode_state(std::string_view bytes) {
+std::expected<typename A::State, CodecError> decode_state(std::string_view bytes) {
   return decode_with(StateCodec<A>{}, bytes);
 }
 template <class Command, class A = ShopStreams::OwnerOfCommand<Command>>
@@ -65,7 +65,7 @@ template <class Command, class A = ShopStreams::OwnerOfCommand<Command>>
   return encode_with(CommandCodec<A>{}, command);
 }
 template <class A>
-tl::expected<typename A::Command, CodecError> decode_command(std::string_view bytes) {
+std::expected<typename A::Command, CodecError> decode_command(std::string_view bytes) {
   return decode_with(CommandCodec<A>{}, bytes);
 }
 

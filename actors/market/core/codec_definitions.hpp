@@ -16,9 +16,9 @@ NewRecord write_shop_event(const typename A::Event& event) {
   return write_alternative(types[event.index()], event);
 }
 template <class A>
-tl::expected<typename A::Event, CodecError> read_shop_event(std::uint16_t type,
-                                                            std::uint16_t schema,
-                                                            std::string_view payload) {
+std::expected<typename A::Event, CodecError> read_shop_event(std::uint16_t type,
+                                                             std::uint16_t schema,
+                                                             std::string_view payload) {
   constexpr auto& types = ShopStreams::RowOf<A>::record_types;
   const auto index = std::find(types.begin(), types.end(), type) - types.begin();
   return read_alternative<typename A::Event>(static_cast<std::size_t>(index), schema, payload);

@@ -47,7 +47,7 @@ Task<std::optional<std::string>> LeaderCalls::send(Invocation call, Request requ
   if (reply) co_return std::move(reply->state);
   const auto* rejection = std::get_if<Rejection>(&reply.error().why);
   if (rejection && *rejection > last_of(*rejection)) co_return failed_with(Failure::unknown);
-  co_return tl::unexpected{std::move(reply.error())};
+  co_return std::unexpected{std::move(reply.error())};
 }
 
 bool LeaderCalls::serve(std::string_view question, TimeMs deadline,
@@ -70,7 +70,7 @@ bool LeaderCalls::serve(std::string_view question, TimeMs deadline,
     // A failed actor drops its commands, even one that it has committed.
     if (gauges.actor_failed) return done(failed_with(Failure::unknown));
     if (is(result.error(), Failure::unavailable)) return done(Told{leader_calls::handed_back, {}});
-    done(tl::unexpected{std::move(result.error())});
+    done(std::unexpected{std::move(result.error())});
   });
   return true;
 }

@@ -123,7 +123,7 @@ Task<typename Call::Result> run_remotely(Invocation call, Call request) {
   const bool is_lost = !reply && is(reply.error(), Failure::unknown);
   call.ends_at = KeptDeadline{call.ends_at, began}.seen_at(call.market.now());
   if (!reply && (!is_lost || call.market.now() >= call.ends_at))
-    co_return tl::unexpected{reply.error()};
+    co_return std::unexpected{reply.error()};
 
   auto answer = co_await attempt(Call::run(std::move(call), std::move(request)));
   if (answer || !is_lost || Call::kind == CallKind::reads) co_return answer;

@@ -75,7 +75,7 @@ Answered<Page<HistoryEntry<A>>> history_page(const Runtime& runtime, const typen
   const ShardNumber shard = runtime.shards.shard_of(slot_of(key));
   if (!scan.covers(shard)) return failed_with(Failure::unavailable);
   auto entries = read_history<A>(runtime.journal, shard, key, piece.after, piece.limit);
-  if (!entries) return tl::unexpected(std::move(entries.error()));
+  if (!entries) return std::unexpected(std::move(entries.error()));
   scan.add_entry({}, entries->size());
   return Page<HistoryEntry<A>>{*std::move(entries), {}};
 }

@@ -32,14 +32,14 @@ Task<typename Maker::Made> make_once(Market& market, MadeOnce once, Maker maker)
       Piece first{.after = 0, .limit = 1, .client = "repeat of " + maker.user().text};
       const auto entries = co_await attempt(maker.history(id, std::move(first)));
       if (!entries && !is(entries.error(), Rejection::not_found))
-        co_return tl::unexpected{entries.error()};
+        co_return std::unexpected{entries.error()};
       if (entries && !entries->empty())
         if (auto made = maker.recognised(id, entries->front().state)) co_return *std::move(made);
     }
     const AskOptions options{deadline.seen_at(market.now()), std::nullopt};
     auto seen = co_await attempt(maker.ask(id, options));
     if (!seen && !is(seen.error(), Rejection::already_exists))
-      co_return tl::unexpected{std::move(seen.error())};
+      co_return std::unexpected{std::move(seen.error())};
     if (seen)
       if (auto made = maker.made(id, *seen)) co_return *std::move(made);
     // The id is taken: by a stranger, then another is drawn; or, under a key, by the request that

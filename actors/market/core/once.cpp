@@ -19,7 +19,7 @@ Task<Claim> claim(Market& market, MadeOnce once, RequestKey::AnyId proposed) {
   const auto& older = once.key->older_fingerprint;
   if (!claimed && older && is(claimed.error(), Rejection::key_reused))
     claimed = co_await attempt(ask(*older));
-  if (!claimed) co_return tl::unexpected{std::move(claimed.error())};
+  if (!claimed) co_return std::unexpected{std::move(claimed.error())};
   const auto& kept = claimed->state->id;
   co_return Claim{kept, true, kept != proposed};
 }

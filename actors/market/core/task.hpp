@@ -6,7 +6,7 @@
 //     co_return order;
 //   }
 //
-// `co_await` gives the value of a task or of a tl::expected. If there is an error instead, it ends
+// `co_await` gives the value of a task or of a std::expected. If there is an error instead, it ends
 // the coroutine with that error. `co_await attempt(task)` gives the value or the error.
 //
 // A Task<T> continues on the thread that delivers each answer, so it must not block. It may outlive
@@ -115,7 +115,7 @@ class TaskAwaiter : public std::suspend_always {
 template <class T, class E>
 class ExpectedAwaiter : public std::suspend_always {
  public:
-  explicit ExpectedAwaiter(tl::expected<T, E>& expected) : expected_(expected) {}
+  explicit ExpectedAwaiter(std::expected<T, E>& expected) : expected_(expected) {}
 
   [[nodiscard]] bool await_ready() const { return expected_.has_value(); }
   T await_resume() {
@@ -123,7 +123,7 @@ class ExpectedAwaiter : public std::suspend_always {
   }
 
  private:
-  tl::expected<T, E>& expected_;
+  std::expected<T, E>& expected_;
 };
 
 template <class T, class E>
@@ -132,8 +132,8 @@ class Promise final : public StepWithResult<T, E> {
   Task<T, E> get_return_object() { return Task<T, E>{OwnedStep{this}}; }
   std::suspend_always initial_suspend() noexcept { return {}; }
   std::suspend_always final_suspend() noexcept { return {}; }
-  void return_value(tl::expected<T, E>&& answer) { this->result.emplace(std::move(answer)); }
-  void return_value(const tl::expected<T, E>& answer) { this->result.emplace(answer); }
+  void return_value(std::expected<T, E>&& answer) { this->result.emplace(std::move(answer)); }
+  void return_value(const std::expected<T, E>& answer) { this->result.emplace(answer); }
   void unhandled_exception() { fail(TaskErrors<E>::from_exception()); }
 
   template <class U, class F>
@@ -149,7 +149,7 @@ class Promise final : public StepWithResult<T, E> {
     return TaskAwaiter<U, F, false>{adopt<U, F>(std::move(task))};
   }
   template <class U, class F>
-  ExpectedAwaiter<U, F> await_transform(tl::expected<U, F>&& answer) {
+  ExpectedAwaiter<U, F> await_transform(std::expected<U, F>&& answer) {
     if (!answer) fail(TaskErrors<E>::from(std::move(answer.error())));
     return ExpectedAwaiter<U, F>{answer};
   }
@@ -164,7 +164,7 @@ class Promise final : public StepWithResult<T, E> {
 
  private:
   auto coroutine() { return std::coroutine_handle<Promise>::from_promise(*this); }
-  void fail(E&& error) { this->result.emplace(tl::unexpect, std::move(error)); }
+  void fail(E&& error) { this->result.emplace(std::unexpect, std::move(error)); }
 
   template <class U, class F>
   OwnedStep adopt(Task<U, F>&& task) {

@@ -31,7 +31,7 @@ Task<std::vector<T>> values_of(std::vector<Task<T>> tasks) {
             if (--progress->left > 0) return;
             std::vector<T> values;
             for (auto& each : progress->answers) {
-              if (!each) return done(tl::unexpected{each.error()});
+              if (!each) return done(std::unexpected{each.error()});
               values.push_back(*std::move(each));
             }
             done(std::move(values));

@@ -14,7 +14,7 @@ void log_exception(const char* what_failed) {
 
 Refusal TaskErrors<Refusal>::from_exception() {
   log_exception("a use case failed");
-  return failed_with(Failure::unknown).value();
+  return failed_with(Failure::unknown).error();
 }
 
 namespace task_detail {

@@ -4,9 +4,9 @@
 
 #include <atomic>
 #include <cstdint>
+#include <expected>
 #include <memory>
 #include <optional>
-#include <tl/expected.hpp>
 #include <utility>
 
 #include "actors/runtime/answers.hpp"
@@ -95,11 +95,11 @@ class StepWithResult : public Step {
  public:
   StepWithResult() : Step(TaskErrors<E>::runs_at_home) {}
 
-  static tl::expected<T, E>& result_of(Step& step) {
+  static std::expected<T, E>& result_of(Step& step) {
     return *static_cast<StepWithResult&>(step).result;
   }
 
-  std::optional<tl::expected<T, E>> result;
+  std::optional<std::expected<T, E>> result;
 
  protected:
   ~StepWithResult() = default;
@@ -122,7 +122,7 @@ class CallbackStep : public StepWithResult<T, Refusal> {
       });
     } catch (...) {
       Refusal refusal = TaskErrors<Refusal>::from_exception();
-      if (chain->accept_answer(turn)) finish(tl::unexpected{std::move(refusal)});
+      if (chain->accept_answer(turn)) finish(std::unexpected{std::move(refusal)});
     }
     return is_second_.exchange(true) ? this->parent : nullptr;
   }

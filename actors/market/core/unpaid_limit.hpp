@@ -8,8 +8,8 @@
 namespace usher {
 
 // `held` is what the buyer could pay or cancel to make room.
-[[nodiscard]] inline tl::unexpected<Refusal> too_many_unpaid(std::uint64_t limit,
-                                                             std::uint64_t held) {
+[[nodiscard]] inline std::unexpected<Refusal> too_many_unpaid(std::uint64_t limit,
+                                                              std::uint64_t held) {
   return rejected_as(Rejection::too_many_unpaid_places,
                      held == 0 ? phrase("You can hold at most {0} unpaid tickets at a time", limit)
                                : phrase("You can hold at most {0} unpaid tickets at a time, and "

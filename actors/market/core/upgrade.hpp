@@ -10,8 +10,8 @@ namespace usher {
 
 inline constexpr std::string_view awaits_upgrade_code = "awaits_upgrade";
 
-[[nodiscard]] inline tl::unexpected<Refusal> awaits_upgrade() {
-  return tl::unexpected{Refusal{Failure::unavailable, 0, {}, 0, std::string{awaits_upgrade_code}}};
+[[nodiscard]] inline std::unexpected<Refusal> awaits_upgrade() {
+  return std::unexpected{Refusal{Failure::unavailable, 0, {}, 0, std::string{awaits_upgrade_code}}};
 }
 
 }  // namespace usher

@@ -22,7 +22,7 @@ using activity::Step;
 template <class T>
 Answered<std::monostate> unless_rejected(const Answered<T>& answer) {
   if (answer || std::holds_alternative<Rejection>(answer.error().why)) return std::monostate{};
-  return tl::unexpected{answer.error()};
+  return std::unexpected{answer.error()};
 }
 
 Step take_off_sale(Invocation call, TicketId id, Ticket::Command command) {

@@ -158,7 +158,7 @@ Task<Seen<Account>> finish_closing(Invocation call, AccountKey key) {
 Task<Seen<Order>> check_holder(Invocation call, OrderId order, UserId holder) {
   const auto account = co_await attempt(call.market.accounts.account_of(holder));
   if (!account && !is(account.error(), Rejection::not_found))
-    co_return tl::unexpected{account.error()};
+    co_return std::unexpected{account.error()};
   // An account is missing if a restore has lost it, or if its address has a new user.
   const bool is_closed = account ? account->state.closed : OrderId::parse(holder.text).has_value();
   const Order::Command note = Order::NoteHolder{holder, is_closed};

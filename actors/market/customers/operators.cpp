@@ -34,7 +34,7 @@ Task<> add_operator(Invocation call, UserId user, bool must_be_first) {
   const ShopIdentity::Command add = ShopIdentity::AddOperator{std::move(user), must_be_first};
   const auto added = co_await attempt(call.market.identity.change(call, add));
   if (added) co_return {};
-  if (!is(added.error(), Rejection::organisation_limit)) co_return tl::unexpected{added.error()};
+  if (!is(added.error(), Rejection::organisation_limit)) co_return std::unexpected{added.error()};
   co_return rejected_as(
       Rejection::organisation_limit,
       phrase("A shop can have at most {0} operators", ShopIdentity::operators_max));

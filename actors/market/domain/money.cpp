@@ -77,20 +77,20 @@ std::optional<Decimal> read_decimal(std::string_view text) {
 
 }  // namespace
 
-tl::expected<Money, MoneyError> parse_money(std::string_view decimal, const Currency& currency) {
+std::expected<Money, MoneyError> parse_money(std::string_view decimal, const Currency& currency) {
   const auto number = read_decimal(decimal);
-  if (!number) return tl::unexpected{MoneyError::not_a_number};
+  if (!number) return std::unexpected{MoneyError::not_a_number};
   if (number->digits.empty()) return Money{0};
 
   const std::int64_t zeros = number->power + currency.decimals;  // to append to the digits
-  if (zeros < 0) return tl::unexpected{MoneyError::too_many_decimals};
+  if (zeros < 0) return std::unexpected{MoneyError::too_many_decimals};
   if (static_cast<std::int64_t>(number->digits.size()) + zeros > minor_digits_max)
-    return tl::unexpected{MoneyError::out_of_range};
+    return std::unexpected{MoneyError::out_of_range};
 
   std::int64_t minor = 0;
   for (const char c : number->digits) minor = minor * 10 + (c - '0');
   for (std::int64_t i = 0; i < zeros; ++i) minor *= 10;
-  if (minor > minor_max) return tl::unexpected{MoneyError::out_of_range};
+  if (minor > minor_max) return std::unexpected{MoneyError::out_of_range};
   return Money{number->negative ? -minor : minor};
 }
 

@@ -5,9 +5,9 @@
 
 #include <compare>
 #include <cstdint>
+#include <expected>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "base/currency.hpp"
 
@@ -27,8 +27,8 @@ enum class MoneyError {
 // The text of a decimal number: optional sign, digits with an optional point (".5" and "5." are
 // numbers), optional exponent ("1e3"). No blanks, no hex, no "inf". Negative amounts parse: what
 // is allowed is the caller's rule.
-[[nodiscard]] tl::expected<Money, MoneyError> parse_money(std::string_view decimal,
-                                                          const Currency& currency);
+[[nodiscard]] std::expected<Money, MoneyError> parse_money(std::string_view decimal,
+                                                           const Currency& currency);
 
 // The shortest decimal: "20", "19.99", "0.5", "1000" yen.
 [[nodiscard]] std::string to_decimal(Money money, const Currency& currency);

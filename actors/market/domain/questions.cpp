@@ -7,10 +7,10 @@ namespace usher {
 namespace answer_rules {
 namespace {
 
-tl::unexpected<AnswerFault> fault(const GivenAnswer& answer, Phrase message) {
+std::unexpected<AnswerFault> fault(const GivenAnswer& answer, Phrase message) {
   const std::string list =
       answer.ticket ? "ticketAnswers[" + std::to_string(*answer.ticket) + "]." : "answers.";
-  return tl::unexpected{AnswerFault{list + answer.question, std::move(message)}};
+  return std::unexpected{AnswerFault{list + answer.question, std::move(message)}};
 }
 
 Phrase fault_of_value(const Question& question, const std::string& value) {
@@ -79,7 +79,7 @@ bool Answers::has_some_for_tickets() const {
                              [](const GivenAnswer& each) { return each.ticket.has_value(); });
 }
 
-tl::expected<Answers, AnswerFault> checked_answers(Answers answers, const AnswerRules& rules) {
+std::expected<Answers, AnswerFault> checked_answers(Answers answers, const AnswerRules& rules) {
   using answer_rules::fault;
   answers.asked.clear();
   std::size_t bytes = 0;

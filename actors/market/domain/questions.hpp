@@ -3,9 +3,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "base/ids.hpp"
@@ -68,7 +68,7 @@ struct AnswerRules {
 };
 
 // Returns the answers with `asked` filled in, or the first fault.
-[[nodiscard]] tl::expected<Answers, AnswerFault> checked_answers(Answers answers,
-                                                                 const AnswerRules& rules);
+[[nodiscard]] std::expected<Answers, AnswerFault> checked_answers(Answers answers,
+                                                                  const AnswerRules& rules);
 
 }  // namespace usher

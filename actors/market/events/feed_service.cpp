@@ -16,7 +16,7 @@ class JournalFeed final : public FeedService {
   void read_on_worker(Piece piece, Callback<std::vector<FeedEntry>> done) override {
     door_.feed(std::move(piece),
                [done = std::move(done)](Answered<std::vector<FeedRecord>> records) {
-                 if (!records) return done(tl::unexpected(std::move(records.error())));
+                 if (!records) return done(std::unexpected(std::move(records.error())));
                  std::vector<FeedEntry> entries;
                  entries.reserve(records->size());
                  for (const auto& record : *records) entries.push_back(feed_entry(record));

@@ -109,8 +109,8 @@ bool is_known(const Record& record) {
          reads(std::type_identity<Seller>{});
 }
 
-tl::expected<std::optional<Position>, StorageError> read_position(const Journal& journal,
-                                                                  const SubscriptionId& id) {
+std::expected<std::optional<Position>, StorageError> read_position(const Journal& journal,
+                                                                   const SubscriptionId& id) {
   RowQuery query;
   query.view = static_cast<std::uint8_t>(View::positions);
   query.prefix = row_key_of(id);
@@ -119,7 +119,7 @@ tl::expected<std::optional<Position>, StorageError> read_position(const Journal&
     position = decode_position(row.value);
     return false;
   });
-  if (!scanned) return tl::unexpected(scanned.error());
+  if (!scanned) return std::unexpected(scanned.error());
   return position;
 }
 
@@ -131,21 +131,21 @@ void put_position(WriteBatch& batch, const SubscriptionId& id, const Position& p
             encode(position));
 }
 
-tl::expected<std::vector<LoggedEvent>, StorageError> read_listed(
+std::expected<std::vector<LoggedEvent>, StorageError> read_listed(
     const Journal& journal, const std::vector<Unsettled>& listed) {
   std::vector<LoggedEvent> events;
   for (const Unsettled& each : listed) {
     auto records = journal.read_shard(static_cast<ShardNumber>(each.shard), each.place / 2, 1);
-    if (!records) return tl::unexpected(records.error());
+    if (!records) return std::unexpected(records.error());
     if (records->empty() || !is_known(records->front()))
-      return tl::unexpected(StorageError::unavailable);
+      return std::unexpected(StorageError::unavailable);
     events.push_back(
         {each.shard, each.place, std::make_shared<const Record>(std::move(records->front()))});
   }
   return events;
 }
 
-tl::expected<std::vector<Stretch>, StorageError> read_behind(
+std::expected<std::vector<Stretch>, StorageError> read_behind(
     const Journal& journal, const Subscription::State& subscription, const Places& marks,
     std::size_t first, std::size_t limit) {
   std::vector<Stretch> stretches;
@@ -159,7 +159,7 @@ tl::expected<std::vector<Stretch>, StorageError> read_behind(
     if (from >= journal.shard_end(shard)) continue;
     auto records =
         journal.read_shard(shard, from, std::clamp(2 * (limit - found), page_min, page_max));
-    if (!records) return tl::unexpected(records.error());
+    if (!records) return std::unexpected(records.error());
     for (auto& record : *records) {
       if (found + stretch.events.size() >= limit || is_of_tomorrow(record)) break;
       const Place end = 2 * (record.offset + 1);
@@ -177,26 +177,26 @@ tl::expected<std::vector<Stretch>, StorageError> read_behind(
   return stretches;
 }
 
-tl::expected<std::optional<LoggedEvent>, StorageError> find_next(
+std::expected<std::optional<LoggedEvent>, StorageError> find_next(
     const Journal& journal, const Subscription::State& subscription,
     const Dispatcher::Question& question) {
   // The mark may be of the node that led before this one, which had more of that shard.
   if (2 * journal.shard_end(static_cast<ShardNumber>(question.shard)) < question.below)
-    return tl::unexpected(StorageError::unavailable);
+    return std::unexpected(StorageError::unavailable);
   // From the record of the event itself on: it may show a second one.
   for (StreamVersion after = question.version - 1;;) {
     auto records = journal.read_stream(static_cast<ShardNumber>(question.shard), question.stream,
                                        after, stream_page);
-    if (!records) return tl::unexpected(records.error());
+    if (!records) return std::unexpected(records.error());
     for (auto& record : *records) {
       if (2 * record.offset >= question.below) return std::nullopt;
-      if (is_of_tomorrow(record)) return tl::unexpected(StorageError::unavailable);
+      if (is_of_tomorrow(record)) return std::unexpected(StorageError::unavailable);
       after = record.version;
       std::vector<LoggedEvent> wanted;
       add_wanted(subscription, std::make_shared<const Record>(std::move(record)),
                  question.place + 1, wanted);
       if (wanted.empty() || wanted.front().place >= question.below) continue;
-      if (!is_known(*wanted.front().record)) return tl::unexpected(StorageError::unavailable);
+      if (!is_known(*wanted.front().record)) return std::unexpected(StorageError::unavailable);
       return wanted.front();
     }
     if (records->size() < stream_page) return std::nullopt;

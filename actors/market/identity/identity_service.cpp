@@ -54,7 +54,7 @@ Task<ShopIdentity::State> IdentityService::current(Invocation call) {
   const auto identity = co_await attempt(read_aggregate<ShopIdentity>(door_, {}, call.deadline()));
   if (identity) co_return *identity->state;
   if (is(identity.error(), Rejection::not_found)) co_return ShopIdentity::State{};
-  co_return tl::unexpected{identity.error()};
+  co_return std::unexpected{identity.error()};
 }
 
 Task<IdentityService::Shared> IdentityService::remember(Invocation call,
@@ -67,7 +67,7 @@ Task<IdentityService::Shared> IdentityService::remember(Invocation call,
   next->identity = *identity.state;
   if (const auto id = identity.state->file(ShopPart::logo)) {
     const auto logo = co_await attempt(get_file(*id, call.deadline()));
-    if (!logo && !is(logo.error(), Rejection::not_found)) co_return tl::unexpected{logo.error()};
+    if (!logo && !is(logo.error(), Rejection::not_found)) co_return std::unexpected{logo.error()};
     if (logo) next->logo = logo->state->bytes;
   }
   lock.lock();

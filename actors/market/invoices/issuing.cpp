@@ -25,7 +25,7 @@ constexpr int batches_per_turn = 50;
 Task<> hand_over(Invocation call, Document document) {
   const auto noted =
       co_await attempt(call.market.invoices.note(std::move(document), call.ask_options()));
-  if (!noted && !is(noted.error(), Rejection::not_found)) co_return tl::unexpected{noted.error()};
+  if (!noted && !is(noted.error(), Rejection::not_found)) co_return std::unexpected{noted.error()};
   co_return {};
 }
 

@@ -49,7 +49,7 @@ Task<std::optional<std::string>> find_seller_zone(Invocation call, UserId seller
   }
   const auto invoicer = co_await attempt(call.market.invoices.get(seller, call.deadline()));
   if (!invoicer && !is(invoicer.error(), Rejection::not_found))
-    co_return tl::unexpected{invoicer.error()};
+    co_return std::unexpected{invoicer.error()};
   const Invoicer::State* details = invoicer ? invoicer->state.get() : nullptr;
   if (auto chosen = seller_zone_from(details, {})) co_return chosen;
   const auto shows = co_await call.market.shows.oldest_shows_of(seller, zone_rows_max);

@@ -36,7 +36,7 @@ Answered<Page<Item>> from_each_shard(const Readers& node, const ShardScan& scan,
   for (ShardNumber shard = 0; shard < node.runtime.journal.shard_count(); ++shard) {
     if (!scan.covers(shard)) continue;
     const Answered<std::vector<Item>> rows = read(shard);
-    if (!rows) return tl::unexpected{rows.error()};
+    if (!rows) return std::unexpected{rows.error()};
     if (rows->empty()) continue;
     scan.add_entry(ByteWriter{}.sorted_i64(shard).take(), rows->size());
     page.rows.insert(page.rows.end(), rows->begin(), rows->end());
@@ -141,7 +141,7 @@ struct BackupTimes {
   [[nodiscard]] ListPlan plan(const Readers& node) const { return {node.runtime.lists, client}; }
   [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
     return from_each_shard<Item>(node, scan, [&](ShardNumber shard) {
-      return read_backup_time(node.runtime.journal, shard).map([](TimeMs at) {
+      return read_backup_time(node.runtime.journal, shard).transform([](TimeMs at) {
         return std::vector{at};
       });
     });
@@ -206,7 +206,7 @@ struct Lines {
   [[nodiscard]] Answered<Page<Item>> read(const Readers& node, const ShardScan& scan) const {
     if (!scan.covers(number(node))) return failed_with(Failure::unavailable);
     auto part = read_ledger(node.runtime.journal, number(node), from, Scope);
-    if (!part) return tl::unexpected{part.error()};
+    if (!part) return std::unexpected{part.error()};
     scan.add_entry({});
     return Page<Item>{{*std::move(part)}, {}};
   }
@@ -379,7 +379,7 @@ Task<> LedgerService::note_venue(bool is_venue, AskOptions options) const {
   if (is_venue) co_await treasury(options.deadline);
   const Treasury::Command set = Treasury::SetVenue{is_venue};
   const auto noted = co_await attempt(ask_treasury(set, options));
-  if (!noted && !is(noted.error(), Rejection::not_found)) co_return tl::unexpected{noted.error()};
+  if (!noted && !is(noted.error(), Rejection::not_found)) co_return std::unexpected{noted.error()};
   co_return {};
 }
 

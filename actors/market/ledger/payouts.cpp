@@ -112,7 +112,7 @@ Task<Seen<Seller>> finish_step(Invocation call, UserId payee, PayoutStep step, b
     for (const PayeeDebt& debt : step.offsets) {
       const auto order = co_await attempt(offset(call, debt, debt.amount, false));
       if (!order && !is(order.error(), Rejection::not_found))
-        co_return tl::unexpected{order.error()};
+        co_return std::unexpected{order.error()};
     }
     co_return co_await tell_payee(call, payee, finished);
   }
@@ -183,7 +183,7 @@ Task<> take_steps(Invocation call, UserId payee, bool is_asked) {
     if (has_stepped && !*has_stepped) co_return {};
     if (!has_stepped && is(has_stepped.error(), Rejection::not_found)) co_return {};
     if (!has_stepped && !is(has_stepped.error(), Rejection::stale_version))
-      co_return tl::unexpected{has_stepped.error()};
+      co_return std::unexpected{has_stepped.error()};
     if (!has_stepped) ++conflicts;
     if (!is_asked) continue;
     const auto refusals = co_await refusals_of(call, payee);

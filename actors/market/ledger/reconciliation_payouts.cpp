@@ -79,7 +79,7 @@ Task<PayeeReport> reconcile_payee(Invocation call, ReconciliationScope scope, Us
     seller = co_await attempt(
         payout_comparison::recover_payee(call, payee, listed.front().payout.account));
   if (!seller && !is(seller.error(), Rejection::not_found))
-    co_return tl::unexpected{seller.error()};
+    co_return std::unexpected{seller.error()};
 
   Payouts payouts;
   if (seller) payouts = seller->state->payouts.value_or(Payouts{});
@@ -89,7 +89,7 @@ Task<PayeeReport> reconcile_payee(Invocation call, ReconciliationScope scope, Us
   if (!seller || (report.differences.empty() && !reads_all)) co_return report;
   const auto recorded = co_await attempt(record_transfers(call, payee));
   // Until a restored shop has every transfer, it could repeat one.
-  if (!recorded && reads_all) co_return tl::unexpected{recorded.error()};
+  if (!recorded && reads_all) co_return std::unexpected{recorded.error()};
   if (!recorded) co_return report;
   const auto left =
       compare_payouts(scope, payee, recorded->state->payouts.value_or(Payouts{}), listed);

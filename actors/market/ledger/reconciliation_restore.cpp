@@ -83,7 +83,7 @@ Task<bool> has_account(Invocation call, UserId user) {
   if (user.text.empty()) co_return false;
   const auto account = co_await attempt(call.market.accounts.account_of(user));
   if (!account && !is(account.error(), Rejection::not_found))
-    co_return tl::unexpected{account.error()};
+    co_return std::unexpected{account.error()};
   co_return account.has_value();
 }
 
@@ -144,7 +144,7 @@ Task<UnknownPayment> identify_payment(Invocation call, UnknownPayment unknown) {
   const PaymentOrigin origin = *unknown.record.origin;
   if (origin.order) {
     const auto sale = co_await attempt(read_sale(call.market, *origin.order, call.deadline()));
-    if (!sale && !is(sale.error(), Rejection::not_found)) co_return tl::unexpected{sale.error()};
+    if (!sale && !is(sale.error(), Rejection::not_found)) co_return std::unexpected{sale.error()};
     unknown.has_order =
         sale && !sale->order.state->is_lost && sale->order.state->total() == unknown.record.amount;
     if (unknown.has_order) {
@@ -179,7 +179,7 @@ Task<PaymentDifference> recover_payment(Invocation call, ReconciliationScope sco
   if (!lost.is_order_open && record.origin->resale) co_await tell_givers(call, record);
   const auto order = co_await attempt(recovery::adopt(call, scope.mode, lost, may_refund));
   if (!order && !is(order.error(), Rejection::payment_mismatch))
-    co_return tl::unexpected{order.error()};
+    co_return std::unexpected{order.error()};
   outcome.repaired = order.has_value();
   outcome.detail += order ? recovery::outcome_of_adoption(scope, lost, *order->state)
                           : ", and its order has another total";

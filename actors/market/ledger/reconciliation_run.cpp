@@ -28,7 +28,7 @@ constexpr int attempts_per_step = 3;
 
 // The error is for the operator.
 template <class T>
-using Step = tl::expected<T, std::string>;
+using Step = std::expected<T, std::string>;
 
 std::string reason_of(const AdminFailure& failure) { return failure.why; }
 std::string reason_of(const Refusal& refusal) {
@@ -89,7 +89,7 @@ class Run {
  private:
   Step<void> find_differences() {
     if (!run_.gateway.admin())
-      return tl::unexpected{std::string{"this gateway cannot list its payments"}};
+      return std::unexpected{std::string{"this gateway cannot list its payments"}};
     auto ran = read_restore().and_then([this] { return read_both_sides(); });
     if (ran && restore_) ran = recover_lost_payments();
     if (ran) ran = repair_orders();
@@ -117,10 +117,10 @@ class Run {
       Result result = future.get();
       if (result) return *std::move(result);
       if (--attempts == 0)
-        return tl::unexpected{"cannot " + std::string{what} + ": " + reason_of(result.error())};
+        return std::unexpected{"cannot " + std::string{what} + ": " + reason_of(result.error())};
       std::this_thread::sleep_for(pause);
     }
-    return tl::unexpected{std::string{"the node is stopping"}};
+    return std::unexpected{std::string{"the node is stopping"}};
   }
 
   // The same for a task. Each attempt calls `make_task` for a new one.
@@ -139,7 +139,7 @@ class Run {
 
   Step<void> tell_treasury(const Treasury::Command& command) const {
     const auto ask = [&] { return market_.ledger.ask_treasury(command, call().ask_options()); };
-    return await_task<Seen<Treasury>>("write the ledger", ask).map([](const auto&) {});
+    return await_task<Seen<Treasury>>("write the ledger", ask).transform([](const auto&) {});
   }
 
   // ---- reading
@@ -151,7 +151,7 @@ class Run {
     do {
       const auto page = await_task<Page<OrderRow>>(
           "read the orders", [&] { return market_.payments.all_orders(request); });
-      if (!page) return tl::unexpected{page.error()};
+      if (!page) return std::unexpected{page.error()};
       for (const OrderRow& row : page->rows) visit(row);
       request.after = page->next;
       count += page->rows.size();
@@ -165,7 +165,7 @@ class Run {
     if (!has_ledger_) return {};
     const auto treasury = await_task<Seen<Treasury>>(
         "read the ledger", [&] { return market_.ledger.treasury(call().deadline()); });
-    if (!treasury) return tl::unexpected{treasury.error()};
+    if (!treasury) return std::unexpected{treasury.error()};
     posted_costs_ = treasury->state->costs;
     if (!treasury->state->restored_at) return {};
     status_.restore_pending = true;
@@ -190,7 +190,7 @@ class Run {
         auto page = read_page<GatewayPage>([admin = run_.gateway.admin(), kind, from, cursor] {
           return admin->list(kind, from, cursor);
         });
-        if (!page) return tl::unexpected{page.error()};
+        if (!page) return std::unexpected{page.error()};
         for (auto& record : page->records) ledger.add(std::move(record));
         cursor = page->next;
         status_.gateway_objects += page->records.size();
@@ -199,7 +199,7 @@ class Run {
       } while (!cursor.empty());
     }
     if (const auto read = read_balance(ledger, std::min(first_day, last_posted_day(now))); !read)
-      return tl::unexpected{read.error()};
+      return std::unexpected{read.error()};
     return ledger;
   }
 
@@ -218,7 +218,7 @@ class Run {
       auto page = read_page<BalancePage>([admin = run_.gateway.admin(), from, cursor] {
         return admin->list_balance(from, cursor);
       });
-      if (!page) return tl::unexpected{page.error()};
+      if (!page) return std::unexpected{page.error()};
       status_.compared_balances = page->is_readable;
       if (!page->is_readable) return {};
       if (cursor.empty()) ledger.begin_history();
@@ -236,7 +236,7 @@ class Run {
     ledger_.reset();
     suspects_.clear();
     auto read = read_gateway();
-    if (!read) return tl::unexpected{read.error()};
+    if (!read) return std::unexpected{read.error()};
     ledger_.emplace(*std::move(read));
     return for_each_order([this](const OrderRow& row) {
       if (auto found = ledger_->compare(row.id, row.state); !found.empty())
@@ -259,7 +259,7 @@ class Run {
     append(status_.differences, recovered_);
     if (suspects_.empty()) return {};
     auto again = read_gateway();
-    if (!again) return tl::unexpected{again.error()};
+    if (!again) return std::unexpected{again.error()};
     // A resale that is undone passes its ticket back, so the earlier sale must have its news by
     // then.
     std::sort(suspects_.begin(), suspects_.end(), [](const auto& a, const auto& b) {
@@ -277,7 +277,7 @@ class Run {
   Step<void> confirm_and_repair(GatewayLedger& ledger, const PaymentDifferences& suspected) {
     const OrderId id = suspected.front().order.value();
     auto order = read_order(id);
-    if (!order) return tl::unexpected{order.error()};
+    if (!order) return std::unexpected{order.error()};
     PaymentDifferences confirmed = ledger.compare(id, *order->state);
     std::erase_if(confirmed, [&](const auto& each) { return !each.is_in(suspected); });
     std::set<PaymentId> payments;
@@ -287,7 +287,7 @@ class Run {
     for (const PaymentId& payment : payments)
       is_read = repair(ledger, {id, payment}, order->state->find_payment(payment)) && is_read;
     order = read_order(id);
-    if (!order) return tl::unexpected{order.error()};
+    if (!order) return std::unexpected{order.error()};
     const PaymentDifferences left = ledger.compare(id, *order->state);
     for (auto& difference : confirmed) difference.repaired = !difference.is_in(left);
     if (!is_read && can_catch_up(ledger, *order->state, left)) {
@@ -338,7 +338,7 @@ class Run {
       const auto report = await_task<PayeeReport>("record the transfers", [&] {
         return reconcile_payee(call(), ledger_->scope(), each.first, each.second, check);
       });
-      if (!report) return tl::unexpected{report.error()};
+      if (!report) return std::unexpected{report.error()};
       if (report->is_known) known.insert(each.first);
       append(status_.differences, report->differences);
     }
@@ -348,7 +348,7 @@ class Run {
     if (all_nodes_read_release_0_6())
       zone = await_task<std::string>("read the shop's time zone",
                                      [&] { return seller_zone(call(), {}); });
-    if (!zone) return tl::unexpected{zone.error()};
+    if (!zone) return std::unexpected{zone.error()};
     for (auto& costs : costs_to_record(posted_costs_, ledger_->costs_by_day(known, *zone))) {
       if (!all_nodes_read_release_0_5()) costs.paid_out.reset();
       if (costs.category && !all_nodes_read_release_0_6()) continue;
@@ -364,15 +364,15 @@ class Run {
     for (UnknownPayment& each : unknown) {
       auto identified = await_task<UnknownPayment>("read the orders",
                                                    [&] { return identify_payment(call(), each); });
-      if (!identified) return tl::unexpected{identified.error()};
+      if (!identified) return std::unexpected{identified.error()};
       each = *std::move(identified);
     }
     const RecoveryPlan plan = plan_recovery(*restore_, unknown);
     if (!plan.sold_elsewhere.empty())
-      return tl::unexpected{"this shop was restored, but another copy of it made the charge " +
-                            plan.sold_elsewhere +
-                            " afterwards. Nothing was recovered. If that copy is stopped for good, "
-                            "refund its later charges at the gateway and reconcile again"};
+      return std::unexpected{
+          "this shop was restored, but another copy of it made the charge " + plan.sold_elsewhere +
+          " afterwards. Nothing was recovered. If that copy is stopped for good, "
+          "refund its later charges at the gateway and reconcile again"};
     may_recover_ = run_.starter != RunStarter::schedule;
     // The gateway's records look the same if this is a trial copy of a shop that is still running.
     const bool may_undo = run_.starter == RunStarter::operator_of_only_copy ||
@@ -389,7 +389,7 @@ class Run {
       const auto outcome = await_task<PaymentDifference>("recover a lost payment", [&] {
         return recover_payment(call(), ledger_->scope(), lost, may_undo);
       });
-      if (!outcome) return tl::unexpected{outcome.error()};
+      if (!outcome) return std::unexpected{outcome.error()};
       recovered_.push_back(*outcome);
     }
     return recovered_.empty() ? Step<void>{} : read_both_sides();
@@ -402,7 +402,7 @@ class Run {
     });
     for (auto row = concerned.begin(); done && row != concerned.end(); ++row) {
       const auto queue = [&] { return queue_restore_notices(call(), *restore_, *row); };
-      done = await_task<std::monostate>("queue a mail", queue).map([](const auto&) {});
+      done = await_task<std::monostate>("queue a mail", queue).transform([](const auto&) {});
     }
     return done;
   }
@@ -414,7 +414,7 @@ class Run {
                                       [](const PaymentDifference& each) { return each.repaired; });
     if (!is_caught_up_ || (has_news && !may_recover_)) return {};
     if (auto told = queue_notices(); !told) return told;
-    return tell_treasury(Treasury::FinishRestore{}).map([this] {
+    return tell_treasury(Treasury::FinishRestore{}).transform([this] {
       status_.restore_pending = false;
     });
   }

@@ -3,9 +3,9 @@
 #pragma once
 
 #include <atomic>
+#include <expected>
 #include <functional>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "actors/market/ledger/reconciliation_report.hpp"
 #include "actors/market/market.hpp"

@@ -92,11 +92,11 @@ Task<> queue_restore_notices(Invocation call, RestoreTimes times, OrderRow row) 
 Task<> tell_givers(Invocation call, GatewayRecord charge) {
   const ResaleOrigin& resale = charge.origin.value().resale.value();
   const auto order = co_await attempt(call.market.orders.get(resale.from, call.deadline()));
-  if (!order && !is(order.error(), Rejection::not_found)) co_return tl::unexpected{order.error()};
+  if (!order && !is(order.error(), Rejection::not_found)) co_return std::unexpected{order.error()};
   if (!order || !order->state->captured_payment()) co_return {};  // it is lost too
   const auto ticket = co_await attempt(call.market.tickets.get(resale.ticket, call.deadline()));
   if (!ticket && !is(ticket.error(), Rejection::not_found))
-    co_return tl::unexpected{ticket.error()};
+    co_return std::unexpected{ticket.error()};
   const UserId& buyer = order->state->buyer;
   std::map<UserId, MailId> givers;
   if (!resale.by_payout) givers.emplace(buyer, charge.payment.value().bytes());

@@ -108,7 +108,7 @@ class Counter {
     find_ended_orders(queries_, recount.buyer, live_.taken_by(recount.buyer),
                       [to = caf::actor{self_}, done = std::move(recount.done)](
                           const Answered<std::vector<OrderId>>& ended) {
-                        if (!ended) return done(tl::unexpected(ended.error()));
+                        if (!ended) return done(std::unexpected(ended.error()));
                         for (const OrderId& order : *ended) post(to, Ended{order});
                         done(std::monostate{});
                       });

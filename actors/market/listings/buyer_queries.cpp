@@ -73,7 +73,7 @@ void find_live_orders(RemoteQueries& queries, const std::vector<UserId>& buyers,
   using buyer_query::LiveOrder, buyer_query::LiveOrders;
   auto by_buyer = [count = buyers.size(),
                    done = std::move(done)](const Answered<std::vector<LiveOrder>>& found) {
-    if (!found) return done(tl::unexpected(found.error()));
+    if (!found) return done(std::unexpected(found.error()));
     std::vector<std::vector<OrderId>> orders(count);
     for (const LiveOrder& each : *found) {
       if (each.buyer >= count) return done(failed_with(Failure::unavailable));

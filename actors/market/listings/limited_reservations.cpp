@@ -84,7 +84,7 @@ void LimitedReservations::count_and_reserve(TicketId id, Ticket::Reserve reserva
         switch (claim) {
           case Verdict::too_many:
             if (!is_sure) return count_again(id, std::move(reservation), options, std::move(done));
-            return done(tl::unexpected(Refusal{Rejection::too_many_reservations, 0, {}}));
+            return done(std::unexpected(Refusal{Rejection::too_many_reservations, 0, {}}));
           case Verdict::unavailable:
             return done(failed_with(Failure::unavailable));
           case Verdict::granted:
@@ -110,7 +110,7 @@ void LimitedReservations::count_again(TicketId id, Ticket::Reserve reservation, 
                deadline = KeptDeadline{options.deadline, now()},
                done = std::move(done)](const Answered<std::monostate>& counted) mutable {
     if (!counted && !is(counted.error(), Failure::overloaded))
-      return done(tl::unexpected(counted.error()));
+      return done(std::unexpected(counted.error()));
     options.deadline = deadline.seen_at(now());
     count_and_reserve(id, reservation, options, done, /*is_sure=*/true);
   };

@@ -8,7 +8,7 @@ namespace usher {
 std::string encode_question(const BuyerQuestion& question) {
   return write_versioned_command(question);
 }
-tl::expected<BuyerQuestion, CodecError> decode_question(std::string_view bytes) {
+std::expected<BuyerQuestion, CodecError> decode_question(std::string_view bytes) {
   return read_versioned_command<BuyerQuestion>(bytes);
 }
 

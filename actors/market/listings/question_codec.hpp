@@ -3,10 +3,10 @@
 // (actors/market/listings/live_reservations.hpp).
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <variant>
 
 #include "actors/market/domain/tickets/ticket.hpp"
@@ -29,6 +29,6 @@ struct OrderEnded {
 using BuyerQuestion = std::variant<ReserveFor, OrderEnded>;
 
 [[nodiscard]] std::string encode_question(const BuyerQuestion& question);
-[[nodiscard]] tl::expected<BuyerQuestion, CodecError> decode_question(std::string_view bytes);
+[[nodiscard]] std::expected<BuyerQuestion, CodecError> decode_question(std::string_view bytes);
 
 }  // namespace usher

@@ -90,7 +90,7 @@ Task<std::string> page_of(Invocation call, MailRequest request, Email recipient,
   if (!order_of_guest(buyer) && buyer == request.to) co_return "/orders/" + id.hex();
   request.to = std::move(buyer);
   const auto own = co_await attempt(recipient_of(call, request, std::nullopt));
-  if (!own && !is(own.error(), Rejection::not_found)) co_return tl::unexpected{own.error()};
+  if (!own && !is(own.error(), Rejection::not_found)) co_return std::unexpected{own.error()};
   if (!own || own->name != recipient) co_return std::string{};
   co_return own->guest_page.empty() ? "/orders/" + id.hex() : own->guest_page;
 }
@@ -147,7 +147,7 @@ Task<MailFacts> facts_of_basket(Invocation call, MailRequest request, Seen<Order
     const auto pages =
         co_await attempt(printable_tickets(as_buyer, part.order, currency, language));
     if (!pages && std::holds_alternative<Failure>(pages.error().why))
-      co_return tl::unexpected{pages.error()};
+      co_return std::unexpected{pages.error()};
     if (pages) facts.tickets.insert(facts.tickets.end(), pages->begin(), pages->end());
   }
   std::ranges::stable_sort(facts.basket.orders, {},

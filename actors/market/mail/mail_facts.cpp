@@ -181,7 +181,7 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   if (!names_a_ticket(request.kind) && !names_a_show(request.kind) &&
       request.kind != MailKind::gift) {
     const auto read = co_await attempt(call.market.orders.get(*about, call.deadline()));
-    if (!read && !is(read.error(), Rejection::not_found)) co_return tl::unexpected{read.error()};
+    if (!read && !is(read.error(), Rejection::not_found)) co_return std::unexpected{read.error()};
     if (read && request.kind == MailKind::basket_confirmation)
       co_return co_await facts_of_basket(call, request, *read, currency, language);
     if (read) order = read->state;
@@ -210,7 +210,7 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   }
   if (show_id) {
     auto show = co_await attempt(show_summary(call, *show_id));
-    if (!show && !is(show.error(), Rejection::not_found)) co_return tl::unexpected{show.error()};
+    if (!show && !is(show.error(), Rejection::not_found)) co_return std::unexpected{show.error()};
     if (show) facts.show = *std::move(show);
   }
   if (facts.show && names_a_ticket(request.kind)) {
@@ -242,14 +242,14 @@ Task<MailFacts> facts_for(Invocation call, MailRequest request, Currency currenc
   auto tickets = co_await attempt(printable_tickets(as_recipient, id, currency, language));
   // A rejection means that the ticket changed hands while the mail waited.
   if (!tickets && std::holds_alternative<Failure>(tickets.error().why))
-    co_return tl::unexpected{tickets.error()};
+    co_return std::unexpected{tickets.error()};
   if (tickets) facts.tickets = *std::move(tickets);
   if (std::ranges::any_of(facts.tickets, &PrintedTicket::is_test)) facts.order.is_test = true;
   if (!gives_back(request.kind)) co_return facts;
   const auto pass = co_await attempt(
       call.market.admission.pass_of(std::get<TicketId>(id), request.to, call.deadline()));
   if (!pass && std::holds_alternative<Failure>(pass.error().why))
-    co_return tl::unexpected{pass.error()};
+    co_return std::unexpected{pass.error()};
   facts.is_on_resale = pass && pass->status == Pass::Status::on_resale;
   if (!facts.tickets.empty()) co_return facts;
   // A gift still belongs to its holder while its code is withheld.

@@ -161,7 +161,7 @@ Mailer::Step Mailer::record(MailId id, Mail::Command result) {
   if (recorded || std::holds_alternative<Rejection>(recorded.error().why)) co_return {};
   if (unrecorded_.size() >= unrecorded_mails_max) unrecorded_.erase(unrecorded_.begin());
   unrecorded_.emplace(id, std::move(result));
-  co_return tl::unexpected{recorded.error()};
+  co_return std::unexpected{recorded.error()};
 }
 
 // An empty outbox fills only by a commit, or when this node takes over a shard. Below cluster
@@ -255,7 +255,7 @@ Task<Mail::Command> Mailer::try_sending(MailRow mail) {
     recipient = Recipient{};
   if (!recipient && is(recipient.error(), Rejection::not_found))
     co_return finished(MailOutcome::obsolete);
-  if (!recipient) co_return tl::unexpected{recipient.error()};
+  if (!recipient) co_return std::unexpected{recipient.error()};
   if (order_of_guest(request.to) && !recipient->account.user.text.empty())
     request.to = recipient->account.user;
   const std::string email = mail.state.address.value_or(recipient->email);

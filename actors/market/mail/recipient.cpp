@@ -38,7 +38,7 @@ Task<Recipient> party_to_lost_order(Invocation call, OrderId id, UserId user) {
   if (!state.is_lost) co_return rejected_as(Rejection::not_found);
   const AddressRead read = [user, is_buyer = user == state.buyer,
                             charge = state.payments.front().detail](GatewayAdmin& admin) {
-    return admin.origin_of_charge(charge).map([&](const PaymentOrigin& origin) {
+    return admin.origin_of_charge(charge).transform([&](const PaymentOrigin& origin) {
       if (is_buyer) return origin.address;
       if (user == origin.books.payee) return origin.payee_address;
       return origin.resale && user == origin.resale->reseller ? origin.reseller_address
@@ -77,7 +77,7 @@ Task<Recipient> account_for(Invocation call, MailRequest request, std::optional<
     if (about) co_return co_await party_to_lost_order(call, *about, request.to);
     if (request.kind == MailKind::payout_reversed) co_return co_await lost_payee(call, request.to);
   }
-  if (!found) co_return tl::unexpected{found.error()};
+  if (!found) co_return std::unexpected{found.error()};
   const Account::State& account = found->state;
   if (!account.closed) co_return Recipient{account.email, address_of(*found), account};
   if (!delivers_tickets(request.kind)) co_return rejected_as(Rejection::not_found);
@@ -146,7 +146,7 @@ Task<Recipient> recipient_of(Invocation call, MailRequest request, std::optional
     co_return co_await recipients::user_for(call, std::move(request), order);
   const auto seller = co_await attempt(call.market.organisations.get(request.to, call.deadline()));
   if (!seller && !is(seller.error(), Rejection::not_found))
-    co_return tl::unexpected{seller.error()};
+    co_return std::unexpected{seller.error()};
   auto finding = seller && !seller->state->is_personal
                      ? recipients::owner_for(call, request, *seller->state)
                      : recipients::user_for(call, request, order);

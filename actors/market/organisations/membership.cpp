@@ -29,7 +29,7 @@ Task<Record> record_of(Invocation call, UserId seller) {
   const auto read = co_await attempt(read_organisation(call, std::move(seller)));
   if (read) co_return read->state;
   if (is(read.error(), Rejection::not_found)) co_return Record{};
-  co_return tl::unexpected{read.error()};
+  co_return std::unexpected{read.error()};
 }
 
 Answered<Principal> in_role(Principal caller, const Organisation::State& organisation,
@@ -67,7 +67,7 @@ Task<Principal> authorise(Invocation call, Action action, UserId seller) {
   co_return refusal_for(caller, seller);
 }
 
-tl::unexpected<Refusal> refusal_for(const Principal& caller, const UserId& seller) {
+std::unexpected<Refusal> refusal_for(const Principal& caller, const UserId& seller) {
   const bool is_member = caller.membership && caller.membership->seller == seller;
   return rejected_as(is_member ? Rejection::role_forbids : Rejection::not_owner);
 }
@@ -101,7 +101,7 @@ Task<Principal> holder_of_api_key(Invocation call, std::string token) {
   co_return rejected_as(Rejection::not_owner);
 }
 
-tl::unexpected<Refusal> not_the_venue() {
+std::unexpected<Refusal> not_the_venue() {
   return rejected_as(Rejection::seller_not_approved, phrase("This shop sells only its own shows"));
 }
 
@@ -138,7 +138,7 @@ Task<SellerStatus> status_of_seller(Invocation call, UserId seller) {
   const auto account = co_await attempt(call.market.accounts.account_of(seller));
   if (account) co_return status(account->state.blocked, account->state.closed);
   if (is(account.error(), Rejection::not_found)) co_return SellerStatus::active;
-  co_return tl::unexpected{account.error()};
+  co_return std::unexpected{account.error()};
 }
 
 }  // namespace usher

@@ -20,7 +20,7 @@ Task<Principal> caller_at(Invocation call, UserId seller);
 // Likewise, if may() then allows the action. A member is rejected as role_forbids, or as
 // organisation_blocked, and anybody else as not_owner.
 Task<Principal> authorise(Invocation call, Action action, UserId seller);
-[[nodiscard]] tl::unexpected<Refusal> refusal_for(const Principal& caller, const UserId& seller);
+[[nodiscard]] std::unexpected<Refusal> refusal_for(const Principal& caller, const UserId& seller);
 
 // `key` is JWT_KEY. Its signature only admits a large upload, before the organisation is read.
 [[nodiscard]] std::string api_key_token(std::string_view key, const UserId& seller,
@@ -34,7 +34,7 @@ Task<Principal> holder_of_api_key(Invocation call, std::string token);
 // With ShopRules::sellers_need_approval, rejected as seller_not_approved unless the operator has
 // approved the seller, and `organizer` is empty or the approved name. A venue may name any.
 Task<> require_approval(Invocation call, UserId seller, std::string organizer);
-[[nodiscard]] tl::unexpected<Refusal> not_the_venue();
+[[nodiscard]] std::unexpected<Refusal> not_the_venue();
 // Empty if the seller has no name.
 Task<std::string> name_of_seller(Invocation call, UserId seller);
 

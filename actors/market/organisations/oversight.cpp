@@ -28,7 +28,7 @@ Task<> notify_owners(Invocation call, OwnerNotice notice) {
   if (!all_nodes_read_release_0_5()) co_return {};
   const auto record = co_await attempt(read_organisation(call, notice.seller));
   if (!record && !is(record.error(), Rejection::not_found))
-    co_return tl::unexpected{record.error()};
+    co_return std::unexpected{record.error()};
   std::vector<Organisation::Member> members(1, {notice.seller, MemberRole::owner});
   if (record) members = record->state->members;
   const Slot slot = OrganisationId::parse(notice.seller.text).value_or(OrganisationId{}).slot();

@@ -132,11 +132,11 @@ void HttpsConnections::give_back(void* handle) {
   idle_.push_back(handle);
 }
 
-tl::expected<HttpsAnswer, NoAnswer> call(const HttpsCall& request) {
+std::expected<HttpsAnswer, NoAnswer> call(const HttpsCall& request) {
   begin_curl();
   HttpsConnections* const pool = request.connections;
   const Easy handle{pool ? pool->take() : curl_easy_init(), FreeEasy{pool}};
-  if (!handle) return tl::unexpected{NoAnswer{"libcurl has no memory", false}};
+  if (!handle) return std::unexpected{NoAnswer{"libcurl has no memory", false}};
   Sink sink{{}, request.body_bytes_max};
   const auto headers = list_of(request.headers);
   const std::string form = request.post ? url_encoded(*request.post) : std::string{};
@@ -182,10 +182,10 @@ tl::expected<HttpsAnswer, NoAnswer> call(const HttpsCall& request) {
   curl_easy_getinfo(handle.get(), CURLINFO_RESPONSE_CODE, &status);
   constexpr long final_status_min = 200;  // what is below it announces another one
   if (request.needs_body || status < final_status_min) {
-    if (sink.overflowed) return tl::unexpected{NoAnswer{"the answer is too long", true}};
+    if (sink.overflowed) return std::unexpected{NoAnswer{"the answer is too long", true}};
     if (done != CURLE_OK)
-      return tl::unexpected{NoAnswer{curl_easy_strerror(done), was_sent(handle.get()),
-                                     addresses.blocked > 0 && addresses.allowed == 0}};
+      return std::unexpected{NoAnswer{curl_easy_strerror(done), was_sent(handle.get()),
+                                      addresses.blocked > 0 && addresses.allowed == 0}};
   }
   curl_off_t retry_after_s = 0;
   curl_easy_getinfo(handle.get(), CURLINFO_RETRY_AFTER, &retry_after_s);

@@ -5,11 +5,11 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <mutex>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 #include <utility>
 #include <vector>
 
@@ -67,7 +67,7 @@ struct NoAnswer {
   bool is_address_blocked = false;  // public_only ruled out every address of the host
 };
 
-[[nodiscard]] tl::expected<HttpsAnswer, NoAnswer> call(const HttpsCall& request);
+[[nodiscard]] std::expected<HttpsAnswer, NoAnswer> call(const HttpsCall& request);
 
 // As it stands in a form or a query.
 [[nodiscard]] std::string url_encoded(const Form& form);

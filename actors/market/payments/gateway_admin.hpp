@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "actors/market/domain/sales/books.hpp"
@@ -19,7 +19,7 @@ struct AdminFailure {
   Kind kind = Kind::failed;
 };
 template <class T>
-using AdminResult = tl::expected<T, AdminFailure>;
+using AdminResult = std::expected<T, AdminFailure>;
 
 struct NewSeller {
   UserId user;
@@ -167,7 +167,7 @@ class GatewayAdmin {
   }
   // For an intent that a restore has lost. Gives its id.
   [[nodiscard]] virtual AdminResult<std::string> cancel_lost_intent(const std::string& /*intent*/) {
-    return tl::unexpected{
+    return std::unexpected{
         AdminFailure{"this gateway has no intents", AdminFailure::Kind::rejected}};
   }
   // These two find the address of someone whose account a restore has lost. It may be empty.

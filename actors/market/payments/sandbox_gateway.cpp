@@ -77,7 +77,7 @@ class SandboxAdmin final : public GatewayAdmin {
     return return_url;
   }
   AdminResult<GatewayPage> list(GatewayRecord::Kind, TimeMs, const std::string&) override {
-    return tl::unexpected{AdminFailure{"the sandbox gateway keeps no records to compare with"}};
+    return std::unexpected{AdminFailure{"the sandbox gateway keeps no records to compare with"}};
   }
   AdminResult<Transfer> create_transfer(const UserId&, const std::string&,
                                         const PayoutStep& step) override {
@@ -91,7 +91,7 @@ class SandboxAdmin final : public GatewayAdmin {
   }
   AdminResult<std::vector<Transfer>> transfers_to(const UserId&, TimeMs) override { return {}; }
   AdminResult<std::string> dashboard_link(const std::string&) override {
-    return tl::unexpected{
+    return std::unexpected{
         AdminFailure{"the sandbox has no dashboard", AdminFailure::Kind::rejected}};
   }
 };

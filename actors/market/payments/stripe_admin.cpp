@@ -18,7 +18,7 @@
 namespace usher::stripe {
 namespace {
 
-using AdminError = tl::unexpected<AdminFailure>;
+using AdminError = std::unexpected<AdminFailure>;
 
 constexpr int pages_per_payee_max = 100;  // of a hundred transfers
 

@@ -98,8 +98,8 @@ Parsed<BalanceChange> parse_balance_change(const Json& object, const Currency& c
   };
   if (text_at(object, "object") != "balance_transaction" || change.id.empty() ||
       change.currency.empty() || !is_amount(moved) || !is_amount(fee) || !at)
-    return tl::unexpected{Anomaly{"the gateway's object \"" + shown(text_at(object, "id")) +
-                                  "\" is not a valid balance transaction"}};
+    return std::unexpected{Anomaly{"the gateway's object \"" + shown(text_at(object, "id")) +
+                                   "\" is not a valid balance transaction"}};
   const Json& source = at_path(object, {"source"});
   attribute_change(change, source, currency);
   change.at = *at;

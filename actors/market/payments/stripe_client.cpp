@@ -47,7 +47,7 @@ HttpResult Client::send(const HttpsCall& request) {
   constexpr int first_server_error = 500;
   constexpr std::int64_t rest_s_max = 10;  // buyers are waiting
   if (std::chrono::steady_clock::now() < rests_until_.load())
-    return tl::unexpected{NoAnswer{"waiting for the gateway's Retry-After", false}};
+    return std::unexpected{NoAnswer{"waiting for the gateway's Retry-After", false}};
   auto answer = call(request);
   const int status = answer ? answer->status : 0;
   if ((status == throttled_status || status >= first_server_error) && answer->retry_after_s > 0)

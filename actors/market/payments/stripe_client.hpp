@@ -14,7 +14,7 @@ namespace usher::stripe {
 inline constexpr std::string_view pinned_version = "2026-12-16.endive";
 inline constexpr int throttled_status = 429;
 
-using HttpResult = tl::expected<HttpsAnswer, NoAnswer>;
+using HttpResult = std::expected<HttpsAnswer, NoAnswer>;
 
 class Client {
  public:

@@ -8,12 +8,12 @@
 namespace usher::stripe {
 namespace {
 
-tl::unexpected<Anomaly> anomaly_in(const Json& object, const std::string& what) {
-  return tl::unexpected{
+std::unexpected<Anomaly> anomaly_in(const Json& object, const std::string& what) {
+  return std::unexpected{
       Anomaly{"the gateway's object \"" + shown(text_at(object, "id")) + "\" " + what}};
 }
 
-tl::unexpected<Anomaly> unknown_status(const Json& object) {
+std::unexpected<Anomaly> unknown_status(const Json& object) {
   return anomaly_in(object, "has the unknown status \"" + shown(text_at(object, "status")) + '"');
 }
 
@@ -46,7 +46,7 @@ Parsed<Money> fill_record(GatewayRecord& record, const Json& object, const Curre
   switch (record.kind) {
     case GatewayRecord::Kind::intent:
       record.is_payable = status.starts_with("requires_");
-      return parse_intent(object, currency).map([&](const IntentReport& intent) {
+      return parse_intent(object, currency).transform([&](const IntentReport& intent) {
         record.is_unused = intent.status == IntentReport::Status::unconfirmed;
         return intent.amount;
       });
@@ -58,13 +58,13 @@ Parsed<Money> fill_record(GatewayRecord& record, const Json& object, const Curre
           parse_amount(object, "charge", "application_fee_amount", currency).value_or(Money{});
       return parse_amount(object, "charge", "amount", currency);
     case GatewayRecord::Kind::refund:
-      return parse_refund(object, currency).map([&](const RefundReport& refund) {
+      return parse_refund(object, currency).transform([&](const RefundReport& refund) {
         record.refund = refund.id;
         record.refund_status = refund.status;
         return refund.amount;
       });
     case GatewayRecord::Kind::dispute:
-      return parse_dispute(object, currency).map([&](const Dispute& dispute) {
+      return parse_dispute(object, currency).transform([&](const Dispute& dispute) {
         record.dispute_status = dispute.status;
         record.is_appeal = dispute.is_under_appeal.has_value();
         record.reason = dispute.reason;
@@ -88,7 +88,7 @@ Parsed<Money> fill_record(GatewayRecord& record, const Json& object, const Curre
 Parsed<Money> parse_amount(const Json& object, std::string_view type, const char* name,
                            const Currency& currency) {
   if (text_at(object, "object") != type || id_at(object, "id").empty())
-    return tl::unexpected{Anomaly{"the gateway's reply is not a valid " + std::string{type}}};
+    return std::unexpected{Anomaly{"the gateway's reply is not a valid " + std::string{type}}};
   if (const auto code = text_at(object, "currency"); code != currency.code)
     return anomaly_in(object, "has the currency \"" + shown(code) + "\" instead of " +
                                   std::string{currency.code});
@@ -102,7 +102,7 @@ Parsed<Money> parse_amount(const Json& object, std::string_view type, const char
 Parsed<IntentReport> parse_intent(const Json& object, const Currency& currency) {
   using Status = IntentReport::Status;
   const auto amount = parse_amount(object, "payment_intent", "amount", currency);
-  if (!amount) return tl::unexpected{amount.error()};
+  if (!amount) return std::unexpected{amount.error()};
   IntentReport report{id_at(object, "id"), Status::unconfirmed, *amount};
   const auto status = text_at(object, "status");
   const Json& error = at_path(object, {"last_payment_error"});
@@ -134,7 +134,7 @@ Parsed<IntentReport> parse_intent(const Json& object, const Currency& currency) 
 
 Parsed<RefundReport> parse_refund(const Json& object, const Currency& currency) {
   const auto amount = parse_amount(object, "refund", "amount", currency);
-  if (!amount) return tl::unexpected{amount.error()};
+  if (!amount) return std::unexpected{amount.error()};
   RefundReport report{id_at(object, "id"),
                       RefundId::parse(metadata_at(object, "refund")).value_or(RefundId{}),
                       Refund::Status::pending, *amount};
@@ -158,7 +158,7 @@ Parsed<RefundReport> parse_refund(const Json& object, const Currency& currency) 
 
 Parsed<Dispute> parse_dispute(const Json& object, const Currency& currency) {
   const auto amount = parse_amount(object, "dispute", "amount", currency);
-  if (!amount) return tl::unexpected{amount.error()};
+  if (!amount) return std::unexpected{amount.error()};
   const auto with = [&](Dispute::Status ours) {
     Dispute dispute{id_at(object, "id"), ours, *amount, words(text_at(object, "reason"), "")};
     if (const auto due = time_at(at_path(object, {"evidence_details"}), "due_by"))
@@ -175,7 +175,7 @@ Parsed<Dispute> parse_dispute(const Json& object, const Currency& currency) {
     return appeal;
   }
   if (status == "won" || status == "warning_closed") return with(Dispute::Status::won);
-  if (status == "prevented") return prevented_status(object).map(with);
+  if (status == "prevented") return prevented_status(object).transform(with);
   if (status == "lost") return with(Dispute::Status::lost);
   return unknown_status(object);
 }
@@ -186,7 +186,7 @@ Parsed<GatewayPayout> parse_payout(const Json& object, const Currency& currency)
   const auto converted_from = read_converted_payout(object, currency);
   const auto amount = converted_from ? Parsed<Money>{*converted_from}
                                      : parse_amount(object, "transfer", "amount", currency);
-  if (!amount) return tl::unexpected{amount.error()};
+  if (!amount) return std::unexpected{amount.error()};
   const auto step = PayoutId::parse(metadata_at(object, "payout"));
   const UserId payee{id_at(at_path(object, {"metadata"}), "payee")};
   if (!step || payee.text.empty()) return anomaly_in(object, "names no payout and payee");
@@ -233,11 +233,11 @@ GatewayRecord parse_record(GatewayRecord::Kind kind, const Json& object, const C
 Parsed<std::string> next_cursor(const Json& list, const std::string& previous) {
   const Json& data = at_path(list, {"data"});
   if (!data.is_array() || !at_path(list, {"has_more"}).is_boolean())
-    return tl::unexpected{Anomaly{"the gateway's reply is not a valid list"}};
+    return std::unexpected{Anomaly{"the gateway's reply is not a valid list"}};
   if (!is_true(list, "has_more")) return std::string{};
   std::string next = data.empty() ? std::string{} : id_at(data.back(), "id");
   if (next.empty() || next == previous)
-    return tl::unexpected{Anomaly{"the gateway's list does not advance"}};
+    return std::unexpected{Anomaly{"the gateway's list does not advance"}};
   return next;
 }
 

@@ -8,7 +8,7 @@
 namespace usher::stripe {
 
 template <class T>
-using Parsed = tl::expected<T, Anomaly>;
+using Parsed = std::expected<T, Anomaly>;
 
 // Also checks the object's type, id and currency.
 [[nodiscard]] Parsed<Money> parse_amount(const Json& object, std::string_view type,

@@ -56,10 +56,10 @@ std::optional<SyncTopic> event_topic(std::string_view type) {
 
 }  // namespace
 
-tl::expected<void, std::string> verify_signature(std::string_view header, std::string_view body,
-                                                 const std::vector<std::string>& secrets,
-                                                 TimeMs now, DurationMs tolerance_ms) {
-  using Invalid = tl::unexpected<std::string>;
+std::expected<void, std::string> verify_signature(std::string_view header, std::string_view body,
+                                                  const std::vector<std::string>& secrets,
+                                                  TimeMs now, DurationMs tolerance_ms) {
+  using Invalid = std::unexpected<std::string>;
   const auto parts = split_signature(header);
   std::int64_t signed_s = 0;
   const char* end = parts.time.data() + parts.time.size();
@@ -78,8 +78,8 @@ tl::expected<void, std::string> verify_signature(std::string_view header, std::s
 
 std::string probe_mark(std::string_view key) { return to_hex(hmac_of(key, "webhook probe")); }
 
-tl::expected<WebhookHint, std::string> parse_event(std::string_view body) {
-  using Invalid = tl::unexpected<std::string>;
+std::expected<WebhookHint, std::string> parse_event(std::string_view body) {
+  using Invalid = std::unexpected<std::string>;
   const Json event = parsed(body);
   const auto type = text_at(event, "type");
   if (type.empty()) return Invalid{"The event must be a JSON object with a type"};

@@ -2,10 +2,10 @@
 // duplicates and their order do not matter.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "actors/market/domain/sales/payment.hpp"
@@ -14,7 +14,7 @@ namespace usher::stripe {
 
 // `header` is Stripe-Signature. One v1 signature must match one secret, and its time must be within
 // `tolerance_ms` of `now`. The error is for the sender.
-[[nodiscard]] tl::expected<void, std::string> verify_signature(
+[[nodiscard]] std::expected<void, std::string> verify_signature(
     std::string_view header, std::string_view body, const std::vector<std::string>& secrets,
     TimeMs now, DurationMs tolerance_ms);
 
@@ -27,6 +27,6 @@ struct WebhookHint {
   std::string reference = {};  // for PaymentService::locate; empty: the event needs no action
   std::optional<OrderId> order = {};  // as the object's metadata says; a dispute has none
 };
-[[nodiscard]] tl::expected<WebhookHint, std::string> parse_event(std::string_view body);
+[[nodiscard]] std::expected<WebhookHint, std::string> parse_event(std::string_view body);
 
 }  // namespace usher::stripe

@@ -44,11 +44,11 @@ Task<ShowOrder> allocate(Invocation call, ShowId show, Allocator::Hold hold,
   if (held)
     co_return ShowOrder{id, Seen<Order>{held->version, {held->state, &*held->state->order}}};
   if (!code || !std::holds_alternative<Rejection>(held.error().why))
-    co_return tl::unexpected{held.error()};
+    co_return std::unexpected{held.error()};
   const auto known = co_await attempt(call.market.orders.get(id, call.deadline()));
   if (known && known->state->buyer == buyer) co_return ShowOrder{id, *known};
   const bool has_failed = !known && std::holds_alternative<Failure>(known.error().why);
-  co_return tl::unexpected{has_failed ? known.error() : held.error()};
+  co_return std::unexpected{has_failed ? known.error() : held.error()};
 }
 
 struct PlaceOrder {
@@ -67,7 +67,7 @@ struct PlaceOrder {
           as_queued(call, wanted.queued_as), wanted.show, *wanted.queue_token));
       if (!admitted && is(admitted.error(), Rejection::waiting_room) && wanted.key)
         co_return co_await earlier_order_or(call, *wanted.key, admitted.error());
-      if (!admitted) co_return tl::unexpected{admitted.error()};
+      if (!admitted) co_return std::unexpected{admitted.error()};
       has_room = *admitted;
     }
     Allocator::Hold& hold = wanted.hold;
@@ -86,9 +86,9 @@ struct PlaceOrder {
     if (!placed && is(placed.error(), Rejection::account_required) && !is_for_guest) {
       const auto confirmed = co_await attempt(require_confirmed(call));
       if (!confirmed)
-        co_return tl::unexpected{is(confirmed.error(), Rejection::account_required)
-                                     ? placed.error()
-                                     : confirmed.error()};
+        co_return std::unexpected{is(confirmed.error(), Rejection::account_required)
+                                      ? placed.error()
+                                      : confirmed.error()};
       hold.is_confirmed = true;
       placed = co_await attempt(allocate(call, wanted.show, std::move(hold), wanted.code));
     }
@@ -181,20 +181,20 @@ Task<ShowOrder> earlier_order_or(Invocation call, OnceKey key, Refusal refusal) 
   const AskOptions if_claimed{.deadline = call.deadline(), .if_version = 1};
   const auto claimed = co_await attempt(call.market.request_keys.ask(key.id, repeat, if_claimed));
   if (!claimed)
-    co_return tl::unexpected{is(claimed.error(), Rejection::stale_version) ? refusal
-                                                                           : claimed.error()};
+    co_return std::unexpected{is(claimed.error(), Rejection::stale_version) ? refusal
+                                                                            : claimed.error()};
   const OrderId id{claimed->state->id};
   if (is_visitor(call.user())) call.caller = guest_of(id);
   const auto order = co_await attempt(read_own_order(call, id));
   if (order) co_return ShowOrder{id, *order};
-  co_return tl::unexpected{std::holds_alternative<Rejection>(order.error().why) ? refusal
-                                                                                : order.error()};
+  co_return std::unexpected{std::holds_alternative<Rejection>(order.error().why) ? refusal
+                                                                                 : order.error()};
 }
 
 Task<> require_confirmed(Invocation call) {
   const auto account = co_await attempt(call.market.accounts.account_of(call.user()));
   if (!account && !is(account.error(), Rejection::not_found))
-    co_return tl::unexpected{account.error()};
+    co_return std::unexpected{account.error()};
   if (!account || !account->state.confirmed) co_return rejected_as(Rejection::account_required);
   co_return {};
 }

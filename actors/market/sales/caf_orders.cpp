@@ -171,7 +171,7 @@ Task<> CafOrders::make_way_for(OrderId id, Order::StartPayment start, TimeMs dea
   const Order::Command leave = Order::LeaveChallenge{start.payer, earlier.id};
   const AskOptions options{kept.seen_at(now()), std::nullopt};
   const auto left = co_await ask_until(id, leave, awaited, options);
-  if (!PaymentSettled{earlier.id}.holds(left)) co_return tl::unexpected(not_awaited());
+  if (!PaymentSettled{earlier.id}.holds(left)) co_return std::unexpected(not_awaited());
   co_return {};
 }
 
@@ -189,12 +189,12 @@ Task<Seen<Order>> CafOrders::pay_now(OrderId id, Order::StartPayment start, AskO
   permit.reset();
 
   if (!answer) co_return answer;
-  if (!PaymentSettled{payment}.holds(*answer)) co_return tl::unexpected(not_awaited());
+  if (!PaymentSettled{payment}.holds(*answer)) co_return std::unexpected(not_awaited());
   const auto* found = answer->state->find_payment(payment);
   if (found->status == Order::PaymentStatus::captured || found->is_challenged()) co_return answer;
   Refusal refusal{Rejection::payment_declined, answer->version, {}};
   explain_decline(refusal, *found);
-  co_return tl::unexpected(std::move(refusal));
+  co_return std::unexpected(std::move(refusal));
 }
 
 Task<Seen<Order>> CafOrders::get(OrderId id, TimeMs deadline) {

@@ -63,7 +63,7 @@ Task<bool> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs d
     co_return rejected_as(Rejection::awaits_reconciliation,
                           phrase("Resales are paused after a technical fault. Nothing was charged. "
                                  "Please try again later"));
-  if (!reconciled) co_return tl::unexpected{reconciled.error()};
+  if (!reconciled) co_return std::unexpected{reconciled.error()};
   const TicketId id = purchase.state->ticket.id;
   const auto ticket = co_await market.tickets.get(id, kept.seen_at(market.now()));
   const bool by_payout = purchase.state->resale->by_payout;
@@ -129,7 +129,7 @@ Task<Order::StartPayment> CafPayments::add_payout_terms(OrderId order, Order::St
   // The shop keeps held proceeds until it can pay them out, so the sale can do without the account.
   const bool is_excused =
       is_held && queries_.runtime().is_slot_down(slot_of(Seller::Key{sale.seller.text}));
-  if (has_failed && !is_excused) co_return tl::unexpected{account.error()};
+  if (has_failed && !is_excused) co_return std::unexpected{account.error()};
   if (!has_failed && (!account || !account->ready))
     co_return rejected_as(Rejection::seller_not_ready);
   co_await require_standing_offer(market_, sale.order, kept.seen_at(market_.now()));

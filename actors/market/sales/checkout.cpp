@@ -74,7 +74,7 @@ Task<> complete_additions(Invocation call, OrderRequest& wanted) {
   const auto show = co_await show_summary(call, wanted.show_id());
   const auto invoicer = co_await attempt(call.market.invoices.get(show.seller, call.deadline()));
   if (!invoicer && !is(invoicer.error(), Rejection::not_found))
-    co_return tl::unexpected{invoicer.error()};
+    co_return std::unexpected{invoicer.error()};
   // A transfer would name only one night of a season.
   if (invoicer && !wanted.additions.basket_terms) later->bank = invoicer->state->bank.as_optional();
   later->mode = call.market.ledger.gateway().mode();
@@ -160,7 +160,7 @@ Task<PlacedOrder> hold_within_limits(Invocation call, Checkout checkout) {
   }
   if (!room && std::holds_alternative<Rejection>(room.error().why) && checkout.once.key)
     co_return co_await as_placed_order(earlier_order_or(call, *checkout.once.key, room.error()));
-  if (!room) co_return tl::unexpected{room.error()};
+  if (!room) co_return std::unexpected{room.error()};
   auto placed = co_await hold_places(call, std::move(checkout));
   wanted.is_placed = true;
   const auto within = co_await attempt(require_allowances(call, wanted, is_guest));
@@ -168,7 +168,7 @@ Task<PlacedOrder> hold_within_limits(Invocation call, Checkout checkout) {
   const Order::Command cancel = Order::Cancel{is_guest ? guest_of(placed.id) : call.user()};
   const auto cancelled =
       co_await attempt(call.market.orders.ask(placed.id, cancel, call.ask_options()));
-  if (cancelled) co_return tl::unexpected{within.error()};
+  if (cancelled) co_return std::unexpected{within.error()};
   if (std::holds_alternative<Failure>(cancelled.error().why))
     co_return failed_with(Failure::unknown);
   co_return placed;  // it was free, and is complete
@@ -200,12 +200,12 @@ Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
     const bool is_resale = reserved.error().code == Hosted<Ticket>::on_resale;
     co_return co_await order_from_show(call, std::move(checkout), is_resale);
   }
-  if (!reserved) co_return tl::unexpected{reserved.error()};
+  if (!reserved) co_return std::unexpected{reserved.error()};
   const OrderId id = reserved->order;
   if (reserved->is_allocated || checkout.wants_whole_order) {
     const auto order = co_await attempt(read_own_order(call, id));
     if (order) co_return PlacedOrder{id, *order};
-    if (reserved->is_allocated) co_return tl::unexpected{order.error()};
+    if (reserved->is_allocated) co_return std::unexpected{order.error()};
   }
   co_return PlacedOrder{id, *std::move(reserved)};
 }
@@ -276,7 +276,7 @@ Task<Seen<Allocator>> join_waiting_list(Invocation call, WantedPlace wanted) {
       const auto left =
           co_await attempt(market.allocation.allocate(show, std::move(leave), call.deadline()));
       if (!left) co_return failed_with(Failure::unknown);
-      if (!left->state->place.offer) co_return tl::unexpected{within.error()};
+      if (!left->state->place.offer) co_return std::unexpected{within.error()};
     }
   }
   market.rooms.note_order_placed(in_queue, show);
@@ -291,20 +291,21 @@ static Task<PaymentResult> pay_within_limits(Invocation call, PaymentAttempt wan
     const auto allowed = co_await attempt(
         market.declines.begin_attempt(wanted.payment, call.user(), wanted.address, market.now()));
     if (!allowed && !is(allowed.error(), Rejection::too_many_declines))
-      co_return tl::unexpected{allowed.error()};
+      co_return std::unexpected{allowed.error()};
     PaymentRequest request{wanted.order, wanted.payment,
                            wanted.token, wanted.terms,
                            key,          /*must_be_known=*/!allowed,
                            has_proof,    wanted.has_parts_prepared};
     const auto paid = co_await attempt(pay_at_leader(call, std::move(request), wanted.wait_ms));
     if (allowed)
-      market.declines.end_attempt(
-          wanted.payment, call.user(),
-          paid.map([](const PaymentReply& reply) { return reply.order.value_or(Seen<Order>{}); }),
-          market.now());
+      market.declines.end_attempt(wanted.payment, call.user(),
+                                  paid.transform([](const PaymentReply& reply) {
+                                    return reply.order.value_or(Seen<Order>{});
+                                  }),
+                                  market.now());
     if (!paid && !allowed && is(paid.error(), Rejection::too_many_declines))
-      co_return tl::unexpected{allowed.error()};
-    if (!paid) co_return tl::unexpected{paid.error()};
+      co_return std::unexpected{allowed.error()};
+    if (!paid) co_return std::unexpected{paid.error()};
     if (paid->order) co_return PaymentResult{paid->payment, *paid->order};
     wanted.payment = paid->payment;
   }

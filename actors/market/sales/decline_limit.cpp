@@ -41,7 +41,7 @@ Task<> DeclineLimit::begin_attempt(PaymentId payment, UserId buyer, std::string 
           done = exactly_once(runtime_, std::move(done))](DeclineGuard& guard) {
       const auto wait_s = guard.begin_attempt(payment, buyer, address, now);
       if (!wait_s) return done(std::monostate{});
-      done(tl::unexpected(
+      done(std::unexpected(
           Refusal{Rejection::too_many_declines, 0, {}, DurationMs{*wait_s} * 1'000}));
     });
   });

@@ -142,7 +142,7 @@ Answered<std::monostate> judge(const ShopRules& rules, const std::vector<UnpaidO
                                phrase("Too many of your recent orders were not paid or were given "
                                       "back. You can order again in {0} min",
                                       (counts_ms + minute_ms - 1) / minute_ms));
-    refused.value().retry_after_ms = counts_ms;
+    refused.error().retry_after_ms = counts_ms;
     return refused;
   }
   if (rules.unpaid_places_max == 0 || held + places <= rules.unpaid_places_max)

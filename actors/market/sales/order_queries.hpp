@@ -33,7 +33,7 @@ namespace order_query {
 
 template <class R, class IsBehind>
 Answered<Page<TicketChecked<R>>> check_tickets(Answered<Page<R>> page, IsBehind is_behind) {
-  if (!page) return tl::unexpected(std::move(page.error()));
+  if (!page) return std::unexpected(std::move(page.error()));
   Page<TicketChecked<R>> checked{{}, std::move(page->next)};
   checked.rows.reserve(page->rows.size());
   for (R& row : page->rows) {

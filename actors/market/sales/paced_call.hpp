@@ -25,7 +25,7 @@ void call_paced(PaymentService& service, GatewayEndpoint endpoint,
   service.run_paced(endpoint, std::move(paced), deadline)
       .start([result, done = std::move(done)](Answered<std::monostate> ran) {
         if (ran) return done(std::move(*result));
-        done(tl::unexpected{AdminFailure{"the gateway call did not finish in time"}});
+        done(std::unexpected{AdminFailure{"the gateway call did not finish in time"}});
       });
 }
 
@@ -39,7 +39,7 @@ Task<AdminResult<T>> at_gateway(Invocation call, GatewayEndpoint endpoint,
                       [done](AdminResult<T> result) {
                         if (!result && result.error().kind != AdminFailure::Kind::rejected)
                           return done(failed_with(Failure::unknown));
-                        done(Answered<AdminResult<T>>{tl::in_place, std::move(result)});
+                        done(Answered<AdminResult<T>>{std::in_place, std::move(result)});
                       });
       });
 }

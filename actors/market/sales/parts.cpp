@@ -21,7 +21,7 @@ constexpr std::size_t traced_orders_max = 200;
 // Only a restore can lose an order or what it had prepared. Then this gives false.
 Task<bool> tell(Invocation call, OrderId id, Order::Command command) {
   const auto told = co_await attempt(call.market.orders.ask(id, command, call.ask_options()));
-  if (!told && !is(told.error(), Rejection::not_found)) co_return tl::unexpected{told.error()};
+  if (!told && !is(told.error(), Rejection::not_found)) co_return std::unexpected{told.error()};
   co_return told.has_value();
 }
 
@@ -36,7 +36,7 @@ Task<bool> conclude(Invocation call, OrderId basket, BasketPart part, bool is_pa
 
 Task<bool> ask_for_decision(Invocation call, OrderId id, OrderId basket) {
   const auto read = co_await attempt(call.market.orders.get(basket, call.deadline()));
-  if (!read && !is(read.error(), Rejection::not_found)) co_return tl::unexpected{read.error()};
+  if (!read && !is(read.error(), Rejection::not_found)) co_return std::unexpected{read.error()};
   if (read && !read->state->has_ended()) co_return false;
   const bool is_paid = read && read->state->status == Order::Status::complete;
   const Order::Command decision = Order::Conclude{basket, is_paid};

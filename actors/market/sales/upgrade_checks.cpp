@@ -34,7 +34,8 @@ Task<> end_resale_offers(Market& market, OrderId id, Seen<Order> order, Order::R
     const AskOptions options{kept.seen_at(market.now()), seen.version};
     const auto ended = co_await attempt(market.tickets.ask(ticket, end, options));
     if (ended) continue;
-    if (std::holds_alternative<Failure>(ended.error().why)) co_return tl::unexpected{ended.error()};
+    if (std::holds_alternative<Failure>(ended.error().why))
+      co_return std::unexpected{ended.error()};
     co_return rejected_as(Rejection::resale_in_progress);  // the offer has changed since the read
   }
   co_return {};

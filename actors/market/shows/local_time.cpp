@@ -58,8 +58,8 @@ std::optional<Instant> parse_as_utc(std::string text, const std::string& suffix)
 
 bool is_time_zone(std::string_view name) { return local_times::find_zone(name).has_value(); }
 
-tl::expected<TimeMs, Phrase> parse_local_time(std::string_view text, std::string_view zone) {
-  using Error = tl::unexpected<Phrase>;
+std::expected<TimeMs, Phrase> parse_local_time(std::string_view text, std::string_view zone) {
+  using Error = std::unexpected<Phrase>;
   const auto rules = local_times::find_zone(zone);
   if (!rules) return Error{phrase("needs a known time zone")};
   const auto absolute = local_times::parse_as_utc(std::string{text}, "%Ez");

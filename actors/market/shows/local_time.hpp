@@ -1,10 +1,10 @@
 // Wall-clock times in IANA time zones.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "base/ids.hpp"
 #include "base/phrase.hpp"
@@ -15,8 +15,8 @@ namespace usher {
 
 // Reads "2027-06-14T19:30", with optional seconds and UTC offset. Without an offset, a time that
 // the zone skips or repeats is an error. The error follows the name of the field.
-[[nodiscard]] tl::expected<TimeMs, Phrase> parse_local_time(std::string_view text,
-                                                            std::string_view zone);
+[[nodiscard]] std::expected<TimeMs, Phrase> parse_local_time(std::string_view text,
+                                                             std::string_view zone);
 [[nodiscard]] bool has_utc_offset(std::string_view text);
 // The inverse of parse_local_time(). It adds seconds and the offset only where they are needed.
 [[nodiscard]] std::string local_time_text(TimeMs time, std::string_view zone);

@@ -51,12 +51,12 @@ Answered<Page<MissedEdits>> read_missed_edits(const Journal& journal, TimeMs now
                        {},
                        ByteWriter{}.sorted_i64(now - Occasion::default_length_ms).take()};
   const auto shows = read_view_page<Show, ShowRow>(journal, query, page, scan);
-  if (!shows) return tl::unexpected{shows.error()};
+  if (!shows) return std::unexpected{shows.error()};
   Page<MissedEdits> found{{}, shows->next};
   for (std::size_t i = 0; i < shows->rows.size(); ++i) {
     const ShowRow& show = shows->rows[i];
     const auto missed = show_history::missed_by(journal, show);
-    if (!missed) return tl::unexpected{missed.error()};
+    if (!missed) return std::unexpected{missed.error()};
     if (*missed) found.rows.push_back({show.id, show.version, **missed});
     scan.set_rows(i, *missed ? 1 : 0);
   }
@@ -74,7 +74,7 @@ Task<> catch_up_shows(Invocation call) {
       const Show::Command command = row.catch_up;
       const AskOptions if_unchanged{call.deadline(), row.version};
       const auto started = co_await attempt(shows.ask(row.show, command, if_unchanged));
-      if (!started) outcome = tl::unexpected{started.error()};
+      if (!started) outcome = std::unexpected{started.error()};
     }
     wanted.after = page.next;
   } while (wanted.after);

@@ -66,7 +66,7 @@ Task<ShowSummary> show_summary_for(Invocation call, Action action, ShowId id) {
   const bool is_public = show.was_published && !show.is_taken_down;
   if (is(allowed.error(), Rejection::not_owner) && !is_public)
     co_return rejected_as(Rejection::not_found);
-  co_return tl::unexpected{allowed.error()};
+  co_return std::unexpected{allowed.error()};
 }
 
 Task<Occasions> occasions_of(Invocation call, std::vector<ShowId> shows) {

@@ -20,7 +20,7 @@ Task<Venue::State> VenueService::get(UserId seller, TimeMs deadline) const {
   const auto venue = co_await attempt(read_aggregate<Venue>(door_, venue_of(seller), deadline));
   if (venue) co_return *venue->state;
   if (is(venue.error(), Rejection::not_found)) co_return Venue::State{};
-  co_return tl::unexpected{venue.error()};
+  co_return std::unexpected{venue.error()};
 }
 
 Task<Venue::State> VenueService::change(UserId seller, Venue::Command command,

@@ -64,21 +64,21 @@ class Mover {
 };
 
 // As it reads in the other shards: subscriptions name places of the log.
-tl::expected<NewRecord, std::string> moved_event(const Record& record, const NewPlaces& places) {
+std::expected<NewRecord, std::string> moved_event(const Record& record, const NewPlaces& places) {
   if (record.stream.front() != stream_kind<Subscription>)
     return NewRecord{record.type, record.schema, record.payload};
   auto event = decode_event<Subscription>(record.type, record.schema, record.payload);
-  if (!event) return tl::unexpected(std::string{words_of(event.error())});
+  if (!event) return std::unexpected(std::string{words_of(event.error())});
   Mover mover{places};
   std::visit(mover, *event);
   if (mover.has_failed())
-    return tl::unexpected(std::string{"an event that a subscription names can't be read"});
+    return std::unexpected(std::string{"an event that a subscription names can't be read"});
   return encode(*event);
 }
 
 // The rows in `to` that say how far each subscription got. The list of these is there.
-tl::expected<WriteBatch, std::string> moved_positions(const Journal& from, const Journal& to) {
-  const tl::unexpected<std::string> unreadable{"how far subscriptions got can't be read"};
+std::expected<WriteBatch, std::string> moved_positions(const Journal& from, const Journal& to) {
+  const std::unexpected<std::string> unreadable{"how far subscriptions got can't be read"};
   const auto subscriptions = list_subscriptions(to, {});
   if (!subscriptions) return unreadable;
   const NewPlaces places{from, to};
@@ -103,10 +103,10 @@ tl::expected<WriteBatch, std::string> moved_positions(const Journal& from, const
 }
 
 // The journal stamps them just after its last record.
-tl::expected<void, std::string> append_details(Store& store, std::vector<StreamAppend> details) {
+std::expected<void, std::string> append_details(Store& store, std::vector<StreamAppend> details) {
   constexpr std::size_t batch_appends = 1'000;
   const auto journal = open_journal_of<TicketShop>(store);
-  if (!journal) return tl::unexpected(journal.error());
+  if (!journal) return std::unexpected(journal.error());
   const ShardMap shards{(*journal)->shard_count()};
   std::vector<Append> batch;
   for (StreamAppend& each : details) {
@@ -114,14 +114,14 @@ tl::expected<void, std::string> append_details(Store& store, std::vector<StreamA
     batch.push_back({shards.shard_of(slot), epochs_after_restore, {std::move(each)}, {}, {}});
     if (batch.size() < batch_appends && &each != &details.back()) continue;
     for (const auto& written : (*journal)->write(std::exchange(batch, {})))
-      if (!written) return tl::unexpected(store.failure().value_or("a write failed"));
+      if (!written) return std::unexpected(store.failure().value_or("a write failed"));
   }
   return {};
 }
 
 }  // namespace
 
-tl::expected<void, std::string> copy_in_shards(
+std::expected<void, std::string> copy_in_shards(
     const Journal& from, Store& into, ShardNumber shards,
     const std::function<void(std::uint64_t done)>& progress) {
   AccountRewrite accounts{from};
@@ -137,12 +137,12 @@ tl::expected<void, std::string> copy_in_shards(
   Replay replay;
   const auto rebuilt = rebuild_all(
       into, replay, [&](std::uint64_t done, std::uint64_t) { progress(from.feed_end() + done); });
-  if (!rebuilt) return tl::unexpected(rebuilt.error());
+  if (!rebuilt) return std::unexpected(rebuilt.error());
   const auto to = open_journal_of<TicketShop>(into);
-  if (!to) return tl::unexpected(to.error());
+  if (!to) return std::unexpected(to.error());
   const auto positions = moved_positions(from, **to);
-  if (!positions) return tl::unexpected(positions.error());
-  if (!into.write(*positions)) return tl::unexpected(std::string{"a write failed"});
+  if (!positions) return std::unexpected(positions.error());
+  if (!into.write(*positions)) return std::unexpected(std::string{"a write failed"});
   return begin_resharded_shop(from, into);
 }
 

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "persistence/journal.hpp"
 
@@ -13,7 +13,7 @@ namespace usher {
 // Writes all events of `from` into an empty store, makes what follows from them, and takes over how
 // far subscriptions got: some of their events may come again, none is left out. `progress`: each
 // event counts twice. After an error, which is in words, `into` is of no use.
-[[nodiscard]] tl::expected<void, std::string> copy_in_shards(
+[[nodiscard]] std::expected<void, std::string> copy_in_shards(
     const Journal& from, Store& into, ShardNumber shards,
     const std::function<void(std::uint64_t done)>& progress);
 

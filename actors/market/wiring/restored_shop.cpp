@@ -45,14 +45,14 @@ ShardNumber treasury_shard(const Journal& journal) {
 // A shop without a treasury may be of a release that has none. LedgerService marks it later, and
 // knows from the epochs that it has to. Resharding replaces those epochs, so it passes
 // `backup_end`.
-tl::expected<void, std::string> mark_treasury(Journal& journal, std::optional<TimeMs> backup_end,
-                                              std::vector<Append>& appends) {
+std::expected<void, std::string> mark_treasury(Journal& journal, std::optional<TimeMs> backup_end,
+                                               std::vector<Append>& appends) {
   const ShardNumber shard = treasury_shard(journal);
   const auto treasury = stored_aggregate<Treasury>(journal, shard, the_treasury);
-  if (!treasury) return tl::unexpected<std::string>("the treasury cannot be read");
+  if (!treasury) return std::unexpected<std::string>("the treasury cannot be read");
   if (!treasury->state && !backup_end) {
     if (begin_after_restore(journal, epochs_after_loss)) return {};
-    return tl::unexpected<std::string>("a write failed");
+    return std::unexpected<std::string>("a write failed");
   }
   if (const auto& state = treasury->state) {
     if (state->restored_at == Treasury::undated) return {};
@@ -85,18 +85,18 @@ Position within(Position position, const Journal& journal) {
 
 namespace {
 
-tl::expected<void, std::string> begin_new_history(Store& store, bool needs_reconciliation,
-                                                  std::optional<TimeMs> backup_end = {}) {
+std::expected<void, std::string> begin_new_history(Store& store, bool needs_reconciliation,
+                                                   std::optional<TimeMs> backup_end = {}) {
   const auto halves = note_half_copies(store);
-  if (!halves) return tl::unexpected(halves.error());
+  if (!halves) return std::unexpected(halves.error());
   const auto opened = open_journal_of<TicketShop>(store);
-  if (!opened) return tl::unexpected(opened.error());
+  if (!opened) return std::unexpected(opened.error());
   if (!*opened) return {};  // nothing was ever written
   Journal& journal = **opened;
-  if (!begin_after_restore(journal)) return tl::unexpected<std::string>("a write failed");
+  if (!begin_after_restore(journal)) return std::unexpected<std::string>("a write failed");
   for (const ShardNumber shard : *halves)
     if (auto dropped = drop_half_copy<TicketShop>(store, journal, shard); !dropped) return dropped;
-  const tl::unexpected<std::string> unreadable{"how far subscriptions got can't be read"};
+  const std::unexpected<std::string> unreadable{"how far subscriptions got can't be read"};
   const auto subscriptions = list_subscriptions(journal, {});
   if (!subscriptions) return unreadable;
   WriteBatch batch;
@@ -112,25 +112,25 @@ tl::expected<void, std::string> begin_new_history(Store& store, bool needs_recon
       put_position(batch, row.id, left, journal.shard_count());
   }
   if (!batch.puts.empty() && !store.write(batch))
-    return tl::unexpected<std::string>("a write failed");
+    return std::unexpected<std::string>("a write failed");
   for (const auto& written : journal.write(appends))
-    if (!written) return tl::unexpected<std::string>("a write failed");
+    if (!written) return std::unexpected<std::string>("a write failed");
   return {};
 }
 
 }  // namespace
 
-tl::expected<void, std::string> begin_restored_shop(Store& store) {
+std::expected<void, std::string> begin_restored_shop(Store& store) {
   return begin_new_history(store, /*needs_reconciliation=*/true);
 }
 
-tl::expected<void, std::string> check_point_in_time(Store& store) {
+std::expected<void, std::string> check_point_in_time(Store& store) {
   const auto journal = open_journal_of<TicketShop>(store);
-  if (!journal) return tl::unexpected(journal.error());
+  if (!journal) return std::unexpected(journal.error());
   const auto lacks = lacks_account_details(**journal);
-  if (!lacks) return tl::unexpected(lacks.error());
+  if (!lacks) return std::unexpected(lacks.error());
   if (!*lacks) return {};
-  return tl::unexpected<std::string>(
+  return std::unexpected<std::string>(
       "`usher rebuild --shards` converted the accounts after that time, so they would have no "
       "address or password. Choose a later time, or a --chain from before the conversion");
 }
@@ -142,16 +142,16 @@ std::optional<WriteBatch> derive_shop_records(const Journal& journal, ShardNumbe
 }
 
 // A treasury was copied with its mark. Without one, the mark is in the old epochs.
-tl::expected<void, std::string> begin_resharded_shop(const Journal& from, Store& store) {
+std::expected<void, std::string> begin_resharded_shop(const Journal& from, Store& store) {
   const ShardNumber shard = treasury_shard(from);
   const auto treasury = stored_aggregate<Treasury>(from, shard, the_treasury);
-  if (!treasury) return tl::unexpected<std::string>("the treasury cannot be read");
+  if (!treasury) return std::unexpected<std::string>("the treasury cannot be read");
   if (treasury->state || from.log_end(shard).term < epochs_after_loss)
     return begin_new_history(store, /*needs_reconciliation=*/false);
   TimeMs backup_end = 0;
   for (const ShardNumber each : from.held_shards()) {
     const auto at = read_backup_time(from, each);
-    if (!at) return tl::unexpected<std::string>("a record cannot be read");
+    if (!at) return std::unexpected<std::string>("a record cannot be read");
     backup_end = std::max(backup_end, *at);
   }
   return begin_new_history(store, /*needs_reconciliation=*/true, backup_end);

@@ -1,9 +1,9 @@
 // What a restored backup of the shop needs before a node serves it. Offline.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "actors/market/events/subscriptions/position.hpp"
@@ -20,14 +20,14 @@ namespace usher {
 // passes over what happens from now on, or has a dead letter that is lost. Refunds and payouts
 // wait for a reconciliation. Changes nothing when it is called again. It reads no clock, because
 // all nodes that restore one backup must get the same records.
-[[nodiscard]] tl::expected<void, std::string> begin_restored_shop(Store& store);
+[[nodiscard]] std::expected<void, std::string> begin_restored_shop(Store& store);
 // The same for a copy of `from` in other shards. It has lost nothing, so it waits for a
 // reconciliation only if `from` did.
-[[nodiscard]] tl::expected<void, std::string> begin_resharded_shop(const Journal& from,
-                                                                   Store& store);
+[[nodiscard]] std::expected<void, std::string> begin_resharded_shop(const Journal& from,
+                                                                    Store& store);
 
 // Refuses a store that was restored to a time which its history does not have whole.
-[[nodiscard]] tl::expected<void, std::string> check_point_in_time(Store& store);
+[[nodiscard]] std::expected<void, std::string> check_point_in_time(Store& store);
 
 // For StoreFiller: what follows from these records of the shop.
 [[nodiscard]] std::optional<WriteBatch> derive_shop_records(

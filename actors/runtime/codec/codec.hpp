@@ -11,10 +11,10 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "actors/runtime/model/request_key.hpp"
 #include "persistence/journal.hpp"
@@ -39,12 +39,12 @@ inline constexpr char stream_kind = '\0';  // that there is none shows where the
 template <class A>
 std::optional<typename A::Key> key_of(std::string_view stream);
 template <class A>
-tl::expected<typename A::Event, CodecError> decode_event(std::uint16_t type, std::uint16_t schema,
-                                                         std::string_view payload);
+std::expected<typename A::Event, CodecError> decode_event(std::uint16_t type, std::uint16_t schema,
+                                                          std::string_view payload);
 template <class A>
-tl::expected<typename A::State, CodecError> decode_state(std::string_view bytes);
+std::expected<typename A::State, CodecError> decode_state(std::string_view bytes);
 template <class A>
-tl::expected<typename A::Command, CodecError> decode_command(std::string_view bytes);
+std::expected<typename A::Command, CodecError> decode_command(std::string_view bytes);
 
 // ---- the runtime's own records: 48, and what is from 60,000 up
 
@@ -58,13 +58,13 @@ template <>
 std::optional<RequestKeyId> key_of<RequestKey>(std::string_view stream);
 [[nodiscard]] NewRecord encode(const RequestKey::Event& event);
 template <>
-tl::expected<RequestKey::Event, CodecError> decode_event<RequestKey>(std::uint16_t, std::uint16_t,
-                                                                     std::string_view);
+std::expected<RequestKey::Event, CodecError> decode_event<RequestKey>(std::uint16_t, std::uint16_t,
+                                                                      std::string_view);
 [[nodiscard]] std::string encode_state(const RequestKey::State& state);
 template <>
-tl::expected<RequestKey::State, CodecError> decode_state<RequestKey>(std::string_view);
+std::expected<RequestKey::State, CodecError> decode_state<RequestKey>(std::string_view);
 [[nodiscard]] std::string encode_command(const RequestKey::Command& command);
 template <>
-tl::expected<RequestKey::Command, CodecError> decode_command<RequestKey>(std::string_view);
+std::expected<RequestKey::Command, CodecError> decode_command<RequestKey>(std::string_view);
 
 }  // namespace usher

@@ -167,11 +167,11 @@ void get(ByteReader& in, std::variant<Ts...>& value) {
 }
 
 template <class T>
-tl::expected<T, CodecError> read_all(std::string_view bytes) {
+std::expected<T, CodecError> read_all(std::string_view bytes) {
   ByteReader in{bytes};
   T value{};
   get(in, value);
-  if (!in.done()) return tl::unexpected{CodecError::malformed};
+  if (!in.done()) return std::unexpected{CodecError::malformed};
   return value;
 }
 
@@ -235,20 +235,20 @@ T lift(Form form) {
 }
 
 template <class T, class Form>
-tl::expected<T, CodecError> read_form(std::string_view payload) {
+std::expected<T, CodecError> read_form(std::string_view payload) {
   if constexpr (std::same_as<Form, Forgotten>)
-    return tl::unexpected{CodecError::unknown_schema};
+    return std::unexpected{CodecError::unknown_schema};
   else
-    return read_all<Form>(payload).map([](Form&& form) { return lift<T>(std::move(form)); });
+    return read_all<Form>(payload).transform([](Form&& form) { return lift<T>(std::move(form)); });
 }
 
 template <class T, class... Forms>
-tl::expected<T, CodecError> read_one_of(EarlierForms<Forms...>, std::uint16_t schema,
-                                        std::string_view payload) {
-  using Read = tl::expected<T, CodecError> (*)(std::string_view);
+std::expected<T, CodecError> read_one_of(EarlierForms<Forms...>, std::uint16_t schema,
+                                         std::string_view payload) {
+  using Read = std::expected<T, CodecError> (*)(std::string_view);
   constexpr std::array<Read, sizeof...(Forms) + 1> of_schema{read_form<T, Forms>...,
                                                              read_form<T, T>};
-  if (schema == 0 || schema > of_schema.size()) return tl::unexpected{CodecError::unknown_schema};
+  if (schema == 0 || schema > of_schema.size()) return std::unexpected{CodecError::unknown_schema};
   return of_schema[schema - 1](payload);
 }
 
@@ -256,7 +256,7 @@ tl::expected<T, CodecError> read_one_of(EarlierForms<Forms...>, std::uint16_t sc
 
 // Of the newest schema, or of an earlier one, lifted.
 template <class T>
-tl::expected<T, CodecError> read_as(std::uint16_t schema, std::string_view payload) {
+std::expected<T, CodecError> read_as(std::uint16_t schema, std::string_view payload) {
   return detail::read_one_of<T>(Earlier<T>{}, schema, payload);
 }
 
@@ -289,18 +289,18 @@ NewRecord encode_event(const std::variant<Events...>& event) {
 }
 
 template <class Event, class E>
-tl::expected<Event, CodecError> decode_one(std::uint16_t schema, std::string_view payload) {
+std::expected<Event, CodecError> decode_one(std::uint16_t schema, std::string_view payload) {
   static_assert(!Earlier<E>::forgets);
-  return read_as<E>(schema, payload).map([](E&& e) { return Event{std::move(e)}; });
+  return read_as<E>(schema, payload).transform([](E&& e) { return Event{std::move(e)}; });
 }
 
 // Tries the alternatives of the variant for the one that has this type.
 template <class... Events>
-tl::expected<std::variant<Events...>, CodecError> decode_any(
+std::expected<std::variant<Events...>, CodecError> decode_any(
     std::type_identity<std::variant<Events...>>, std::uint16_t type, std::uint16_t schema,
     std::string_view payload) {
   using Event = std::variant<Events...>;
-  tl::expected<Event, CodecError> found = tl::unexpected{CodecError::unknown_type};
+  std::expected<Event, CodecError> found = std::unexpected{CodecError::unknown_type};
   const auto try_one = [&]<class E>(std::type_identity<E>) {
     if (type != static_cast<std::uint16_t>(RecordForm<E>::type)) return false;
     found = decode_one<Event, E>(schema, payload);
@@ -319,10 +319,10 @@ std::string encode_command_fields(const std::variant<Commands...>& command) {
 }
 
 template <class Command>
-tl::expected<Command, CodecError> decode_command_fields(std::string_view bytes) {
+std::expected<Command, CodecError> decode_command_fields(std::string_view bytes) {
   ByteReader in{bytes};
   const std::uint16_t number = in.u16(), schema = in.u16();
-  if (!in.ok()) return tl::unexpected{CodecError::malformed};
+  if (!in.ok()) return std::unexpected{CodecError::malformed};
   return decode_any(std::type_identity<Command>{}, number, schema, in.rest());
 }
 
@@ -339,8 +339,8 @@ std::string encode_state_fields(const State& state) {
 }
 
 template <class State>
-tl::expected<State, CodecError> decode_state_fields(std::string_view bytes) {
-  if (bytes.empty()) return tl::unexpected{CodecError::malformed};
+std::expected<State, CodecError> decode_state_fields(std::string_view bytes) {
+  if (bytes.empty()) return std::unexpected{CodecError::malformed};
   return read_as<State>(static_cast<std::uint8_t>(bytes.front()), bytes.substr(1));
 }
 

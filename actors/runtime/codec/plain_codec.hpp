@@ -27,8 +27,8 @@ NewRecord encode(const std::variant<Events...>& event) {
   return encode_event(event);
 }
 template <class A>
-tl::expected<typename A::Event, CodecError> decode_event(std::uint16_t type, std::uint16_t schema,
-                                                         std::string_view payload) {
+std::expected<typename A::Event, CodecError> decode_event(std::uint16_t type, std::uint16_t schema,
+                                                          std::string_view payload) {
   static_assert(!Slips<typename A::Event>::numbers, "two events have the same RecordNumber");
   static_assert(!Slips<typename A::Event>::fields, "fields() of an event leaves a member out");
   return decode_any(std::type_identity<typename A::Event>{}, type, schema, payload);
@@ -39,7 +39,7 @@ std::string encode_command(const std::variant<Commands...>& command) {
   return encode_command_fields(command);
 }
 template <class A>
-tl::expected<typename A::Command, CodecError> decode_command(std::string_view bytes) {
+std::expected<typename A::Command, CodecError> decode_command(std::string_view bytes) {
   static_assert(!Slips<typename A::Command>::numbers, "two commands have the same CommandNumber");
   static_assert(!Slips<typename A::Command>::fields, "fields() of a command leaves a member out");
   return decode_command_fields<typename A::Command>(bytes);
@@ -50,7 +50,7 @@ std::string encode_state(const State& state) {
   return encode_state_fields(state);
 }
 template <class A>
-tl::expected<typename A::State, CodecError> decode_state(std::string_view bytes) {
+std::expected<typename A::State, CodecError> decode_state(std::string_view bytes) {
   static_assert(lists_all_members<typename A::State>, "fields() of the state leaves a member out");
   return decode_state_fields<typename A::State>(bytes);
 }

@@ -33,16 +33,16 @@ struct RecordForm<RequestKey::Claim> : CommandNumber<1> {};
 NewRecord encode(const RequestKey::Event& event) { return encode_event(event); }
 
 template <>
-tl::expected<RequestKey::Event, CodecError> decode_event<RequestKey>(std::uint16_t type,
-                                                                     std::uint16_t schema,
-                                                                     std::string_view payload) {
+std::expected<RequestKey::Event, CodecError> decode_event<RequestKey>(std::uint16_t type,
+                                                                      std::uint16_t schema,
+                                                                      std::string_view payload) {
   return decode_any(std::type_identity<RequestKey::Event>{}, type, schema, payload);
 }
 
 std::string encode_state(const RequestKey::State& state) { return encode_state_fields(state); }
 
 template <>
-tl::expected<RequestKey::State, CodecError> decode_state<RequestKey>(std::string_view bytes) {
+std::expected<RequestKey::State, CodecError> decode_state<RequestKey>(std::string_view bytes) {
   return decode_state_fields<RequestKey::State>(bytes);
 }
 
@@ -51,7 +51,7 @@ std::string encode_command(const RequestKey::Command& command) {
 }
 
 template <>
-tl::expected<RequestKey::Command, CodecError> decode_command<RequestKey>(std::string_view bytes) {
+std::expected<RequestKey::Command, CodecError> decode_command<RequestKey>(std::string_view bytes) {
   return decode_command_fields<RequestKey::Command>(bytes);
 }
 

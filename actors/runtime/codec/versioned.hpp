@@ -158,14 +158,14 @@ NewRecord write_alternative(std::uint16_t type, const std::variant<Ts...>& value
 namespace detail {
 
 template <class Variant, class T>
-tl::expected<Variant, CodecError> read_into_variant(int schema, std::string_view payload) {
+std::expected<Variant, CodecError> read_into_variant(int schema, std::string_view payload) {
   T value{};
   constexpr int flag = erasure_flag_of<T>();
-  if ((schema & flag) != flag) return tl::unexpected{CodecError::unknown_schema};
+  if ((schema & flag) != flag) return std::unexpected{CodecError::unknown_schema};
   if (flag != erasable_flag || !payload.empty())
     if (const auto error = get_versioned(schema - flag, payload, value))
-      return tl::unexpected{*error};
-  return tl::expected<Variant, CodecError>{tl::in_place, std::in_place_type<T>, std::move(value)};
+      return std::unexpected{*error};
+  return std::expected<Variant, CodecError>{std::in_place, std::in_place_type<T>, std::move(value)};
 }
 template <class... Ts>
 constexpr auto readers_of(std::type_identity<std::variant<Ts...>>) {
@@ -175,10 +175,10 @@ constexpr auto readers_of(std::type_identity<std::variant<Ts...>>) {
 }  // namespace detail
 
 template <class Variant>
-tl::expected<Variant, CodecError> read_alternative(std::size_t index, int schema,
-                                                   std::string_view payload) {
+std::expected<Variant, CodecError> read_alternative(std::size_t index, int schema,
+                                                    std::string_view payload) {
   static constexpr auto readers = detail::readers_of(std::type_identity<Variant>{});
-  if (index >= readers.size()) return tl::unexpected{CodecError::unknown_type};
+  if (index >= readers.size()) return std::unexpected{CodecError::unknown_type};
   return readers[index](schema, payload);
 }
 
@@ -189,10 +189,10 @@ std::string write_versioned_command(const Command& command) {
   return ByteWriter{}.u16(record.type).u16(record.schema).raw(record.payload).take();
 }
 template <class Command>
-tl::expected<Command, CodecError> read_versioned_command(std::string_view bytes) {
+std::expected<Command, CodecError> read_versioned_command(std::string_view bytes) {
   ByteReader in{bytes};
   const std::uint16_t number = in.u16(), schema = in.u16();
-  if (!in.ok()) return tl::unexpected{CodecError::malformed};
+  if (!in.ok()) return std::unexpected{CodecError::malformed};
   return read_alternative<Command>(number - 1U, schema, in.rest());
 }
 
@@ -207,13 +207,13 @@ std::string write_versioned_state(const State& state) {
   return bytes;
 }
 template <class State>
-tl::expected<State, CodecError> read_versioned_state(std::string_view bytes) {
-  tl::expected<State, CodecError> state{tl::in_place};  // the only result, so it is never moved
+std::expected<State, CodecError> read_versioned_state(std::string_view bytes) {
+  std::expected<State, CodecError> state{std::in_place};  // the only result, so it is never moved
   if (bytes.empty())
-    state = tl::unexpected{CodecError::malformed};
+    state = std::unexpected{CodecError::malformed};
   else if (const auto error =
                get_versioned(static_cast<std::uint8_t>(bytes.front()), bytes.substr(1), *state))
-    state = tl::unexpected{*error};
+    state = std::unexpected{*error};
   return state;
 }
 

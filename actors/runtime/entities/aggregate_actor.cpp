@@ -156,7 +156,7 @@ class GenericHost {
     };
     self_->request(runtime().readers, caf::infinite, std::move(job))
         .then(then,
-              [then](const caf::error&) { then({tl::unexpected(StorageError::unavailable)}); });
+              [then](const caf::error&) { then({std::unexpected(StorageError::unavailable)}); });
   }
   void answer_not_before(Version stored, RequestPtr get) {
     if (!batch_ || stored <= version_) return answer(get);
@@ -211,7 +211,7 @@ class GenericHost {
 
   void answer(const RequestPtr& get) const {
     if (now() > get->deadline()) return get->refuse(Failure::timed_out);
-    if (version_ == 0) return get->answer(tl::unexpected(Refusal{rejections::not_found, 0, {}}));
+    if (version_ == 0) return get->answer(std::unexpected(Refusal{rejections::not_found, 0, {}}));
     get->answer(seen());
   }
 
@@ -278,8 +278,8 @@ class GenericHost {
       // by a commit.
       if (!batch_->has_events) {
         ask_if_fresh([this](bool is_fresh) {
-          on_appended(is_fresh ? tl::expected<Appended, StorageError>{}
-                               : tl::unexpected(StorageError::stale_epoch));
+          on_appended(is_fresh ? std::expected<Appended, StorageError>{}
+                               : std::unexpected(StorageError::stale_epoch));
         });
         continue;
       }
@@ -287,7 +287,7 @@ class GenericHost {
       self_->request(runtime().journal_actor, caf::infinite, AppendRequest{std::move(append)})
           .then([this](const AppendAnswer& answered) { on_appended(answered.outcome); },
                 [this](const caf::error&) {
-                  on_appended(tl::unexpected(StorageError::unavailable));
+                  on_appended(std::unexpected(StorageError::unavailable));
                 });
     }
     leave_if_idle();
@@ -330,7 +330,7 @@ class GenericHost {
     return append;
   }
 
-  void on_appended(const tl::expected<Appended, StorageError>& outcome) {
+  void on_appended(const std::expected<Appended, StorageError>& outcome) {
     INVARIANT(batch_ != nullptr);  // one append in flight at a time, answered once
     const auto appended = std::exchange(batch_, nullptr);
     if (!outcome) return on_refused(*appended, outcome.error());
@@ -386,7 +386,7 @@ class GenericHost {
         return append_waiting();
       }
       if (auto& only = batch.decisions[0]; !only.answered)
-        only.ask->answer(tl::unexpected(Refusal{rejections::already_exists, version_, {}}));
+        only.ask->answer(std::unexpected(Refusal{rejections::already_exists, version_, {}}));
       return append_waiting();
     }
     // A failed append may still be on disk: only a restart from the journal knows. A wrong version

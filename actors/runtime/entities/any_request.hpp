@@ -44,7 +44,7 @@ template <class A>
 Callback<Seen<A>> relay_to(SharedCallback done) {
   return [done = std::move(done)](Answered<Seen<A>>&& seen) {
     if (!done) return;
-    if (!seen) return (*done)(tl::unexpected(std::move(seen.error())));
+    if (!seen) return (*done)(std::unexpected(std::move(seen.error())));
     (*done)(AnySeen{seen->version, std::move(seen->state)});
   };
 }

@@ -238,7 +238,7 @@ class Reminders {
     if (has_more_ && near_.size() < runtime_->options.reminder_page) read_ahead();
   }
 
-  void on_read(const tl::expected<std::vector<ReminderKey>, StorageError>& read) {
+  void on_read(const std::expected<std::vector<ReminderKey>, StorageError>& read) {
     const auto cleared = std::exchange(cleared_while_reading_, {});
     reading_ = has_more_ = false;
     if (!read) return;

@@ -53,14 +53,14 @@ class Transaction {
 
   // A rejected command changes nothing.
   template <class A>
-  tl::expected<void, Rejection> stage(const typename A::Key& key,
-                                      const typename A::Command& command, TimeMs now) {
+  std::expected<void, Rejection> stage(const typename A::Key& key,
+                                       const typename A::Command& command, TimeMs now) {
     using State = typename A::State;
     StreamAppend part{stream_of(key), 0, {}};
     Participant& participant = participants_.at(part.stream);
     const auto* before = static_cast<const State*>(participant.state.get());
     auto decided = A::decide(before, command, now);
-    if (!decided) return tl::unexpected(decided.error());
+    if (!decided) return std::unexpected(decided.error());
     for (auto& each : decided->effects)
       effects_.emplace_back([key, effect = std::move(each)](const Outbox& outbox) {
         Hosted<A>::perform(outbox, key, effect);

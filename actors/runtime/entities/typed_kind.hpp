@@ -30,10 +30,10 @@ class TypedBatch final : public CommandBatch {
     if (!decided) {
       Refusal refusal{decided.error(), after.version, {}};
       Hosted<A>::explain(refusal, state(), ask.command);
-      return tl::unexpected(std::move(refusal));
+      return std::unexpected(std::move(refusal));
     }
     if (ask.options.if_version && *ask.options.if_version != after.version)
-      return tl::unexpected(Refusal{rejections::stale_version, after.version, {}});
+      return std::unexpected(Refusal{rejections::stale_version, after.version, {}});
     for (auto& event : decided->events) {
       events_.push_back(as_written<A>(std::move(event)));
       after = {after.version + 1, next_state<A>(state(), events_.back())};

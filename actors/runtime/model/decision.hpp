@@ -2,7 +2,7 @@
 // durable, or the reason why not.
 #pragma once
 
-#include <tl/expected.hpp>
+#include <expected>
 #include <utility>
 #include <vector>
 
@@ -18,10 +18,10 @@ struct Accepted {
 };
 
 template <class Event, class Effect>
-using Decided = tl::expected<Accepted<Event, Effect>, Rejection>;
+using Decided = std::expected<Accepted<Event, Effect>, Rejection>;
 
-[[nodiscard]] inline tl::unexpected<Rejection> reject(Rejection why) {
-  return tl::unexpected<Rejection>{why};
+[[nodiscard]] inline std::unexpected<Rejection> reject(Rejection why) {
+  return std::unexpected<Rejection>{why};
 }
 
 }  // namespace usher

@@ -94,21 +94,21 @@ std::optional<ShardConfig> config_in(const LoggedEntry& entry, ClusterId cluster
   return std::nullopt;
 }
 
-tl::expected<std::optional<ShardConfig>, StorageError> read_config(const Store& store,
-                                                                   ShardNumber shard,
-                                                                   ClusterId cluster) {
+std::expected<std::optional<ShardConfig>, StorageError> read_config(const Store& store,
+                                                                    ShardNumber shard,
+                                                                    ClusterId cluster) {
   const auto stored = store.get(Family::meta, key_of(shard));
-  if (!stored) return tl::unexpected(stored.error());
+  if (!stored) return std::unexpected(stored.error());
   auto change = *stored ? read_value(**stored, cluster) : std::nullopt;
   if (!change) return std::nullopt;
   return ShardConfig{std::move(change->after), change->map_version};
 }
 
-tl::expected<std::optional<Members>, StorageError> read_members(const Store& store,
-                                                                ShardNumber shard,
-                                                                ClusterId cluster) {
+std::expected<std::optional<Members>, StorageError> read_members(const Store& store,
+                                                                 ShardNumber shard,
+                                                                 ClusterId cluster) {
   auto config = read_config(store, shard, cluster);
-  if (!config) return tl::unexpected(config.error());
+  if (!config) return std::unexpected(config.error());
   return *config ? std::optional{std::move((*config)->members)} : std::nullopt;
 }
 
@@ -128,16 +128,16 @@ void put_members(WriteBatch& batch, ShardNumber shard, const Members& members, C
   batch.put(Family::meta, key_of(shard), value_of(cluster, no_change, 0, members, map_version));
 }
 
-tl::expected<std::optional<ReplicaId>, StorageError> read_replica_id(const Store& store,
-                                                                     ShardNumber shard,
-                                                                     ClusterId cluster) {
+std::expected<std::optional<ReplicaId>, StorageError> read_replica_id(const Store& store,
+                                                                      ShardNumber shard,
+                                                                      ClusterId cluster) {
   const auto stored = store.get(Family::meta, replica_id_key(shard));
-  if (!stored) return tl::unexpected(stored.error());
+  if (!stored) return std::unexpected(stored.error());
   if (!*stored) return std::nullopt;
   ByteReader in{**stored};
   const ClusterId owner = in.u64();
   const ReplicaId replica = in.u64();
-  if (!in.done()) return tl::unexpected(StorageError::corrupt);
+  if (!in.done()) return std::unexpected(StorageError::corrupt);
   return owner == cluster ? std::optional{replica} : std::nullopt;
 }
 

@@ -74,11 +74,10 @@ using ClusterId = std::uint64_t;
 [[nodiscard]] std::optional<ShardConfig> config_in(const LoggedEntry& entry, ClusterId cluster);
 
 // Of what is applied. nullopt: they have not changed since the cluster was founded.
-[[nodiscard]] tl::expected<std::optional<consensus::Members>, StorageError> read_members(
+[[nodiscard]] std::expected<std::optional<consensus::Members>, StorageError> read_members(
     const Store& store, ShardNumber shard, ClusterId cluster);
-[[nodiscard]] tl::expected<std::optional<ShardConfig>, StorageError> read_config(const Store& store,
-                                                                                 ShardNumber shard,
-                                                                                 ClusterId cluster);
+[[nodiscard]] std::expected<std::optional<ShardConfig>, StorageError> read_config(
+    const Store& store, ShardNumber shard, ClusterId cluster);
 // The largest voter count that any shard has recorded, in whichever cluster wrote the store.
 [[nodiscard]] std::size_t recorded_voters(const Store& store, ShardNumber shard_count);
 // As part of a copy, which is of them, too.
@@ -87,7 +86,7 @@ void put_members(WriteBatch& batch, ShardNumber shard, const consensus::Members&
 
 // The ID of this store's replica of the shard. It stays after a drop, as the tombstone. nullopt:
 // the replica has the store's ID.
-[[nodiscard]] tl::expected<std::optional<ReplicaId>, StorageError> read_replica_id(
+[[nodiscard]] std::expected<std::optional<ReplicaId>, StorageError> read_replica_id(
     const Store& store, ShardNumber shard, ClusterId cluster);
 void put_replica_id(WriteBatch& batch, ShardNumber shard, ReplicaId replica, ClusterId cluster);
 

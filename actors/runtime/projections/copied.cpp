@@ -10,8 +10,8 @@ namespace {
 
 // What is stored may be ahead: by a copy that was given up, or an entry that a flush has cut.
 // That does not say that all the rest of it is there, or stays; so no record is passed over.
-tl::expected<AnySeen, StorageError> aggregate_at(const Journal& journal, ShardNumber shard,
-                                                 const AnyAggregate::Key& key, Version version) {
+std::expected<AnySeen, StorageError> aggregate_at(const Journal& journal, ShardNumber shard,
+                                                  const AnyAggregate::Key& key, Version version) {
   if (version == 0) return AnySeen{};
   auto stored = stored_stream(journal, shard, key, Reach::disk);
   if (stored && stored->version == version) return stored;

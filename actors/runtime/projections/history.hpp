@@ -35,7 +35,7 @@ Answered<std::vector<HistoryEntry<A>>> read_history(const Journal& journal, Shar
     // Only the first one, and those that decide what the state is behind `after`.
     const auto first = journal.read_stream(shard, stream, 0, 1);
     if (!first) return unavailable;
-    if (first->empty()) return tl::unexpected(Refusal{rejections::not_found, 0, {}});
+    if (first->empty()) return std::unexpected(Refusal{rejections::not_found, 0, {}});
     const auto& record = first->front();
     auto event = decode_event<A>(record.type, record.schema, record.payload);
     if (!event) return unavailable;
@@ -63,7 +63,7 @@ Answered<std::vector<HistoryEntry<A>>> read_history(const Journal& journal, Shar
     }
     if (records->size() < page_records) break;
   }
-  if (version == 0) return tl::unexpected(Refusal{rejections::not_found, 0, {}});
+  if (version == 0) return std::unexpected(Refusal{rejections::not_found, 0, {}});
   return entries;
 }
 

@@ -4,11 +4,11 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <expected>
 #include <filesystem>
 #include <functional>
 #include <memory>
 #include <string>
-#include <tl/expected.hpp>
 #include <utility>
 #include <vector>
 
@@ -22,21 +22,21 @@
 namespace usher {
 
 template <class App>
-tl::expected<std::unique_ptr<RocksdbStore>, std::string> open_store_of(
+std::expected<std::unique_ptr<RocksdbStore>, std::string> open_store_of(
     const std::filesystem::path& data, const RocksdbOptions& options) {
   auto store = RocksdbStore::open(data, options);
   if (!store) return store;
   if (auto checked = Journal::check_application(**store, App::application()); !checked)
-    return tl::unexpected(std::move(checked.error()));
+    return std::unexpected(std::move(checked.error()));
   return store;
 }
 
 // The journal of a store, to read it. Null: nothing was ever written.
 template <class App>
-tl::expected<std::unique_ptr<Journal>, std::string> open_journal_of(Store& store,
-                                                                    JournalOptions options = {}) {
+std::expected<std::unique_ptr<Journal>, std::string> open_journal_of(Store& store,
+                                                                     JournalOptions options = {}) {
   const auto count = Journal::stored_shard_count(store);
-  if (!count) return tl::unexpected(count.error());
+  if (!count) return std::unexpected(count.error());
   if (!*count) return nullptr;
   options.shard_count = **count;
   options.version_cache_entries = 0;
@@ -46,13 +46,13 @@ tl::expected<std::unique_ptr<Journal>, std::string> open_journal_of(Store& store
 }
 
 // The shards with the note keys::underived: whoever has begun to derive them anew did not finish.
-inline tl::expected<std::vector<ShardNumber>, std::string> underived_shards(const Store& store) {
+inline std::expected<std::vector<ShardNumber>, std::string> underived_shards(const Store& store) {
   const auto count = Journal::stored_shard_count(store);
-  if (!count) return tl::unexpected(count.error());
+  if (!count) return std::unexpected(count.error());
   std::vector<ShardNumber> shards;
   for (ShardNumber shard = 0; shard < count->value_or(0); ++shard) {
     const auto note = store.get(Family::meta, keys::underived(shard));
-    if (!note) return tl::unexpected<std::string>("can't read the pending rebuild markers");
+    if (!note) return std::unexpected<std::string>("can't read the pending rebuild markers");
     if (*note) shards.push_back(shard);
   }
   return shards;
@@ -60,13 +60,14 @@ inline tl::expected<std::vector<ShardNumber>, std::string> underived_shards(cons
 
 // Notes those that have half of a copy, which does not show any more once a new history has begun.
 // Gives all that are underived. Before a journal is opened.
-inline tl::expected<std::vector<ShardNumber>, std::string> note_half_copies(Store& store) {
+inline std::expected<std::vector<ShardNumber>, std::string> note_half_copies(Store& store) {
   const auto halves = half_copied(store);
   if (!halves)
-    return tl::unexpected<std::string>("can't read the state of partial snapshot transfers");
+    return std::unexpected<std::string>("can't read the state of partial snapshot transfers");
   WriteBatch notes;
   for (const ShardNumber shard : *halves) notes.put(Family::meta, keys::underived(shard), "");
-  if (!halves->empty() && !store.write(notes)) return tl::unexpected<std::string>("a write failed");
+  if (!halves->empty() && !store.write(notes))
+    return std::unexpected<std::string>("a write failed");
   return underived_shards(store);
 }
 
@@ -74,11 +75,11 @@ inline tl::expected<std::vector<ShardNumber>, std::string> note_half_copies(Stor
 // stands where other records will be. It goes, with all that was derived from it, in one write.
 // `shard`: one of note_half_copies().
 template <class App>
-tl::expected<void, std::string> drop_half_copy(Store& store, const Journal& journal,
-                                               ShardNumber shard) {
+std::expected<void, std::string> drop_half_copy(Store& store, const Journal& journal,
+                                                ShardNumber shard) {
   constexpr std::size_t page_records = 1'000;
-  const tl::unexpected failed{"the partial snapshot transfer of shard " + std::to_string(shard) +
-                              " can't be rolled back"};
+  const std::unexpected failed{"the partial snapshot transfer of shard " + std::to_string(shard) +
+                               " can't be rolled back"};
   const Offset end = journal.shard_end(shard);
   ReplayOf<App> replay;
   for (Offset next = 0; next < end;) {
@@ -128,16 +129,16 @@ inline std::optional<std::string> why_not_derivable(const Store& store) {
 // Gives the number of records. What kept a shard from being rebuilt is in replay.findings(): a
 // shard of whose records one is damaged keeps what was derived when it was not.
 template <class App>
-tl::expected<std::uint64_t, std::string> rebuild_all(
+std::expected<std::uint64_t, std::string> rebuild_all(
     Store& store, ReplayOf<App>& replay,
     OfflineProgress progress = [](std::uint64_t, std::uint64_t) {}) {
   // What can't be read can't be thrown away either, and would stay beside what is made.
   if (const auto damage = store.damage())
-    return tl::unexpected("nothing was rebuilt, because a table is damaged: " + *damage +
-                          ". If the events are intact, `usher rebuild DATA --shards N --to NEW` "
-                          "copies them to a new directory; if not, restore a backup");
+    return std::unexpected("nothing was rebuilt, because a table is damaged: " + *damage +
+                           ". If the events are intact, `usher rebuild DATA --shards N --to NEW` "
+                           "copies them to a new directory; if not, restore a backup");
   if (const auto why = why_not_derivable(store))
-    return tl::unexpected("nothing was rebuilt, because " + *why);
+    return std::unexpected("nothing was rebuilt, because " + *why);
   bool written = true;
   VerifyOptions options;
   options.visit = [&](const Record& record) { replay.see(record); };
@@ -148,7 +149,7 @@ tl::expected<std::uint64_t, std::string> rebuild_all(
   options.progress = std::move(progress);
   const auto report = verify(store, options);
   if (!written)
-    return tl::unexpected(
+    return std::unexpected(
         std::string{"a write failed; derived data may be incomplete: run the command again"});
   return report.records;
 }

@@ -1,9 +1,9 @@
 // A page of a list: its rows, each with what it stands for, up to where the page is full.
 #pragma once
 
+#include <expected>
 #include <optional>
 #include <string>
-#include <tl/expected.hpp>
 #include <utility>
 
 #include "actors/runtime/answers.hpp"
@@ -15,10 +15,10 @@ namespace usher {
 // Takes row after row, until is_full() says so and there is one more. Gives the key of the last one
 // that was taken, which the next page begins behind; or nothing, when there is no more to come.
 template <class A, class IsFull, class Take>
-tl::expected<std::optional<std::string>, StorageError> read_page_of(const Journal& journal,
-                                                                    const RowQuery& query,
-                                                                    IsFull is_full, Take take,
-                                                                    const ShardScan& scan = {}) {
+std::expected<std::optional<std::string>, StorageError> read_page_of(const Journal& journal,
+                                                                     const RowQuery& query,
+                                                                     IsFull is_full, Take take,
+                                                                     const ShardScan& scan = {}) {
   std::string last;
   bool is_readable = true, is_more = false;
   const auto visit = [&](const Row& row, const Journal::SnapshotAt& snapshot_at) {
@@ -32,8 +32,8 @@ tl::expected<std::optional<std::string>, StorageError> read_page_of(const Journa
     return true;
   };
   const auto scanned = journal.scan_rows(query, visit);
-  if (!scanned) return tl::unexpected(scanned.error());
-  if (!is_readable) return tl::unexpected(StorageError::corrupt);
+  if (!scanned) return std::unexpected(scanned.error());
+  if (!is_readable) return std::unexpected(StorageError::corrupt);
   return is_more ? std::optional{std::move(last)} : std::nullopt;
 }
 

@@ -74,17 +74,17 @@ class AllRecords {
   std::priority_queue<Turn, std::vector<Turn>, std::greater<>> order_;
 };
 
-tl::unexpected<std::string> failure(std::string why) { return tl::unexpected(std::move(why)); }
+std::unexpected<std::string> failure(std::string why) { return std::unexpected(std::move(why)); }
 
 // The first record of the shard that was written then or later; its end, if there is none.
-tl::expected<Offset, StorageError> first_since(const Journal& journal, ShardNumber shard,
-                                               CommitStamp time) {
+std::expected<Offset, StorageError> first_since(const Journal& journal, ShardNumber shard,
+                                                CommitStamp time) {
   Offset low = 0, high = journal.shard_end(shard);
   while (low < high) {
     const Offset middle = low + (high - low) / 2;
     const auto record = journal.read_shard(shard, middle, 1);
-    if (!record) return tl::unexpected(record.error());
-    if (record->empty()) return tl::unexpected(StorageError::corrupt);
+    if (!record) return std::unexpected(record.error());
+    if (record->empty()) return std::unexpected(StorageError::corrupt);
     if (record->front().time >= time)
       high = middle;
     else
@@ -95,17 +95,17 @@ tl::expected<Offset, StorageError> first_since(const Journal& journal, ShardNumb
 
 }  // namespace
 
-tl::expected<NewPlaces::Place, StorageError> NewPlaces::of(Place record) const {
+std::expected<NewPlaces::Place, StorageError> NewPlaces::of(Place record) const {
   const auto known = from_.read_shard(record.shard, record.offset, 1);
-  if (!known) return tl::unexpected(known.error());
-  if (known->empty()) return tl::unexpected(StorageError::corrupt);
+  if (!known) return std::unexpected(known.error());
+  if (known->empty()) return std::unexpected(StorageError::corrupt);
   const auto [first, last] = sharing(record.shard, from_.shard_count(), to_.shard_count());
   for (ShardNumber shard = first; shard <= last; ++shard) {
     const auto found = to_.read_stream(shard, known->front().stream, known->front().version - 1, 1);
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     if (!found->empty()) return Place{shard, found->front().offset};
   }
-  return tl::unexpected(StorageError::corrupt);
+  return std::unexpected(StorageError::corrupt);
 }
 
 bool NewPlaces::is_lost(Place record) const {
@@ -114,13 +114,13 @@ bool NewPlaces::is_lost(Place record) const {
   return there && !there->empty() && is_after_restore(there->front().epoch) && !of(record);
 }
 
-tl::expected<std::vector<Offset>, StorageError> NewPlaces::seen(std::vector<Offset> below) const {
+std::expected<std::vector<Offset>, StorageError> NewPlaces::seen(std::vector<Offset> below) const {
   below.resize(from_.shard_count(), 0);
   constexpr auto never = std::numeric_limits<CommitStamp>::max();
   std::vector<CommitStamp> unseen;  // since when
   for (ShardNumber shard = 0; shard < from_.shard_count(); ++shard) {
     const auto next = from_.read_shard(shard, below[shard], 1);
-    if (!next) return tl::unexpected(next.error());
+    if (!next) return std::unexpected(next.error());
     unseen.push_back(next->empty() ? never : next->front().time);
   }
   std::vector<Offset> seen;
@@ -128,14 +128,14 @@ tl::expected<std::vector<Offset>, StorageError> NewPlaces::seen(std::vector<Offs
     const auto [first, last] = sharing(shard, to_.shard_count(), from_.shard_count());
     const auto since = *std::min_element(unseen.begin() + first, unseen.begin() + last + 1);
     const auto offset = first_since(to_, shard, since);
-    if (!offset) return tl::unexpected(offset.error());
+    if (!offset) return std::unexpected(offset.error());
     seen.push_back(*offset);
   }
   return seen;
 }
 
-tl::expected<void, std::string> reshard(const Journal& from, Store& into,
-                                        const Resharding& wanted) {
+std::expected<void, std::string> reshard(const Journal& from, Store& into,
+                                         const Resharding& wanted) {
   auto label = Journal::stored_label(from.store());
   if (!label) return failure(std::move(label.error()));
   CommitStamp time = 0;
@@ -152,7 +152,7 @@ tl::expected<void, std::string> reshard(const Journal& from, Store& into,
   const NewPlaces places{from, to};
   const ShardMap map{wanted.shards};
   std::vector<Append> batch;
-  const auto write = [&]() -> tl::expected<void, std::string> {
+  const auto write = [&]() -> std::expected<void, std::string> {
     const auto written = to.write(batch);
     batch.clear();
     for (const auto& each : written) {

@@ -5,11 +5,11 @@
 #pragma once
 
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <type_traits>
 #include <vector>
 
@@ -28,7 +28,7 @@ class NewPlaces {
     ShardNumber shard = 0;
     Offset offset = 0;
   };
-  [[nodiscard]] tl::expected<Place, StorageError> of(Place record) const;
+  [[nodiscard]] std::expected<Place, StorageError> of(Place record) const;
   // What was meant is not in `from`, whose node had lagged behind its cluster: nothing has that
   // place, or something that came behind a restore, and later than what asks.
   [[nodiscard]] bool is_lost(Place record) const;
@@ -36,7 +36,7 @@ class NewPlaces {
   // Of each shard the records below this offset were seen (of those that are missing: none). Gives
   // the same for the new ones, which may leave out some that were seen, but counts none that was
   // not.
-  [[nodiscard]] tl::expected<std::vector<Offset>, StorageError> seen(
+  [[nodiscard]] std::expected<std::vector<Offset>, StorageError> seen(
       std::vector<Offset> below) const;
 
  private:
@@ -50,19 +50,19 @@ struct Resharding {
   // In the name of a stream; nullopt: it is none of the application's.
   std::function<std::optional<Slot>(std::string_view stream)> slot_in;
   // The event as it reads there: those that name places name others. An error: in words.
-  std::function<tl::expected<NewRecord, std::string>(const Record&, const NewPlaces&)> moved;
+  std::function<std::expected<NewRecord, std::string>(const Record&, const NewPlaces&)> moved;
   std::function<void(std::uint64_t done)> progress;
   // Optional. It may give a record another stream of the same slot, another version and another
   // payload, before `moved` sees it. NewPlaces does not find such a record.
-  std::function<tl::expected<void, std::string>(Record&)> rewrite = {};
+  std::function<std::expected<void, std::string>(Record&)> rewrite = {};
 };
 
 // All records in the order of the feed, with their versions and their times. Where those of one
 // batch would change places in that order, as its shards are divided, the later ones get a time
 // that is a microsecond later. So a place in the feed of a node alone stays what it was. After an
 // error `into` is of no use.
-[[nodiscard]] tl::expected<void, std::string> reshard(const Journal& from, Store& into,
-                                                      const Resharding& wanted);
+[[nodiscard]] std::expected<void, std::string> reshard(const Journal& from, Store& into,
+                                                       const Resharding& wanted);
 
 template <class App>
 std::optional<Slot> slot_in_stream(std::string_view stream) {

@@ -30,9 +30,9 @@ struct StateReader {
   // up to `version`. It gives null if they do not fit the snapshot. Only the reader of a
   // ResidentKind has it, from Hosted<A>::complete_state, so lists and other typed reads see the
   // snapshot as it is.
-  tl::expected<AnyState, StorageError> (*complete)(const Journal& journal, ShardNumber shard,
-                                                   std::string_view stream, Version version,
-                                                   const AnyState& stored, Reach reach) = nullptr;
+  std::expected<AnyState, StorageError> (*complete)(const Journal& journal, ShardNumber shard,
+                                                    std::string_view stream, Version version,
+                                                    const AnyState& stored, Reach reach) = nullptr;
 };
 template <class A>
 inline constexpr StateReader state_reader{Compiled<A>::decode, Compiled<A>::evolve};
@@ -56,8 +56,8 @@ Seen<A> seen_as(AnySeen seen) {
   return {seen.version, std::static_pointer_cast<const typename A::State>(std::move(seen.state))};
 }
 template <class A, class Error>
-tl::expected<Seen<A>, Error> seen_as(tl::expected<AnySeen, Error>&& seen) {
-  if (!seen) return tl::unexpected(std::move(seen.error()));
+std::expected<Seen<A>, Error> seen_as(std::expected<AnySeen, Error>&& seen) {
+  if (!seen) return std::unexpected(std::move(seen.error()));
   return seen_as<A>(*std::move(seen));
 }
 template <class A>
@@ -78,24 +78,24 @@ AnyState Compiled<A>::evolve(const void* before, const Record& record) {
   return nullptr;
 }
 
-tl::expected<AnySeen, StorageError> replay_stream(const Journal& journal, ShardNumber shard,
-                                                  const AnyAggregate::Key& key, Reach reach,
-                                                  Version last);
-tl::expected<AnySeen, StorageError> stored_stream(const Journal& journal, ShardNumber shard,
-                                                  const AnyAggregate::Key& key, Reach reach);
+std::expected<AnySeen, StorageError> replay_stream(const Journal& journal, ShardNumber shard,
+                                                   const AnyAggregate::Key& key, Reach reach,
+                                                   Version last);
+std::expected<AnySeen, StorageError> stored_stream(const Journal& journal, ShardNumber shard,
+                                                   const AnyAggregate::Key& key, Reach reach);
 
 // version 0 and no state: the stream does not exist. `last`: no event behind it is looked at.
 template <class A>
-tl::expected<Seen<A>, StorageError> replay_aggregate(
+std::expected<Seen<A>, StorageError> replay_aggregate(
     const Journal& journal, ShardNumber shard, const typename A::Key& key,
     Reach reach = Reach::disk, Version last = std::numeric_limits<Version>::max()) {
   return seen_as<A>(replay_stream(journal, shard, {&state_reader<A>, stream_of(key)}, reach, last));
 }
 
 template <class A>
-tl::expected<Seen<A>, StorageError> stored_aggregate(const Journal& journal, ShardNumber shard,
-                                                     const typename A::Key& key,
-                                                     Reach reach = Reach::disk) {
+std::expected<Seen<A>, StorageError> stored_aggregate(const Journal& journal, ShardNumber shard,
+                                                      const typename A::Key& key,
+                                                      Reach reach = Reach::disk) {
   if constexpr (std::is_same_v<A, AnyAggregate>)
     return stored_stream(journal, shard, key, reach);
   else

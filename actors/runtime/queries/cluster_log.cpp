@@ -72,7 +72,7 @@ void ClusterLog::read(LogRange range, Mode mode, const std::string& client,
                        query_bytes(log_query::Arguments{range, mode == Mode::fenced, client})};
   auto merge = [range = std::move(range),
                 done = std::move(done)](const Answered<RemoteQueries::Results>& parts) {
-    if (!parts) return done(tl::unexpected(parts.error()));
+    if (!parts) return done(std::unexpected(parts.error()));
     auto page = merge_log_parts(*parts, range);
     if (!page) return done(failed_with(Failure::unavailable));
     done(*std::move(page));

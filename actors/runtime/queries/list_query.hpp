@@ -53,7 +53,7 @@ namespace detail {
 template <class Item>
 Answered<std::string> encode_list_page(const Answered<Page<Item>>& page,
                                        std::vector<ShardScan::Entry> entries) {
-  if (!page) return tl::unexpected(page.error());
+  if (!page) return std::unexpected(page.error());
   EncodedPage encoded;
   std::size_t row = 0;
   for (auto& entry : entries) {
@@ -93,7 +93,7 @@ class TypedListCall final : public ListCall {
   }
   Answered<std::monostate> read_local() override {
     Answered<Result> page = query_.read(context_, ShardScan{});
-    if (!page) return tl::unexpected(std::move(page.error()));
+    if (!page) return std::unexpected(std::move(page.error()));
     local_ = *std::move(page);
     return {};
   }
@@ -108,7 +108,7 @@ class TypedListCall final : public ListCall {
     if (merged.stopped_at) page.next = to_hex(*merged.stopped_at);
     done_(std::move(page));
   }
-  void refuse(const Refusal& refusal) override { done_(tl::unexpected(refusal)); }
+  void refuse(const Refusal& refusal) override { done_(std::unexpected(refusal)); }
 
  private:
   const Context& context_;

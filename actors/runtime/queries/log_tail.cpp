@@ -114,7 +114,7 @@ class LogTail::Poller {
   }
 
   void refuse_waiters(const Refusal& refusal) {
-    for (const Waiter& waiter : std::exchange(waiters_, {})) waiter.done(tl::unexpected(refusal));
+    for (const Waiter& waiter : std::exchange(waiters_, {})) waiter.done(std::unexpected(refusal));
   }
 
   Self* self_ = nullptr;

@@ -24,7 +24,7 @@ template <class... Values>
 template <class T>
 [[nodiscard]] Callback<std::vector<std::string>> concatenating(Callback<std::vector<T>> done) {
   return [done = std::move(done)](const Answered<std::vector<std::string>>& results) {
-    if (!results) return done(tl::unexpected(results.error()));
+    if (!results) return done(std::unexpected(results.error()));
     std::vector<T> all;
     for (const std::string& bytes : *results) {
       ByteReader in{bytes};

@@ -60,7 +60,7 @@ class RemoteQueries::Execution : public std::enable_shared_from_this<Execution> 
     const DurationMs left_ms = ends_ms_ - steady_ms();
     const auto cover =
         plan_cover(replicas, std::move(shards), runtime_.cluster.self, {}, rotation_);
-    if (!cover || left_ms <= 0) return done_(tl::unexpected(if_impossible));
+    if (!cover || left_ms <= 0) return done_(std::unexpected(if_impossible));
     const Tracing tracing{trace_};
     for (const CoverPart& part : *cover)
       queries_.send(part.node, {request_.id, part.shards, request_.arguments},
@@ -98,7 +98,7 @@ class RemoteQueries::Execution : public std::enable_shared_from_this<Execution> 
 
   void on_refusal(const CoverPart& part, Refusal refusal) {
     using Why = decltype(Refusal::why);
-    if (refusal.why == Why{rejections::not_found}) return done_(tl::unexpected(refusal));
+    if (refusal.why == Why{rejections::not_found}) return done_(std::unexpected(refusal));
     if (refusal.why != Why{Failure::overloaded}) refusal = {Failure::unavailable, 0, {}};
     std::unique_lock lock{mutex_};
     failed_.set(part.node);
@@ -218,7 +218,7 @@ void RemoteQueries::ask_node(NodeNumber node, const QueryRequest& request,
   auto admitted = door_.admit(std::move(done));
   if (!admitted) return;
   send(node, request, runtime().options.stalled_append_ms, [admitted](Answered<Told> answer) {
-    if (!answer) return admitted(tl::unexpected(std::move(answer.error())));
+    if (!answer) return admitted(std::unexpected(std::move(answer.error())));
     if (answer->version == answer_lists_absent) return admitted(failed_with(Failure::unavailable));
     admitted(std::move(answer->state));
   });
@@ -255,7 +255,7 @@ Answered<Told> RemoteQueries::read(const Task& task, const ShardSet& shards) con
     const std::uint64_t holdings = journal.holdings_version();
     auto result = task.read(shards);
     if (journal.holdings_version() > holdings + 1) continue;
-    if (!result) return tl::unexpected(std::move(result.error()));
+    if (!result) return std::unexpected(std::move(result.error()));
     if (result->size() <= query_result_bytes_max) return Told{0, *std::move(result)};
     if (runtime().log) runtime().log("a query result is too large to send; request a smaller page");
     break;

@@ -77,11 +77,11 @@ void compare_with_others(const Runtime& runtime, const ComparedRecords& records,
 
 }  // namespace
 
-tl::expected<RecordsSum, StorageError> sum_of_records(const Journal& journal, ShardNumber shard,
-                                                      Offset from, Offset until,
-                                                      std::size_t bytes_max) {
+std::expected<RecordsSum, StorageError> sum_of_records(const Journal& journal, ShardNumber shard,
+                                                       Offset from, Offset until,
+                                                       std::size_t bytes_max) {
   const auto records = journal.read_bytes(shard, from, until, bytes_max);
-  if (!records) return tl::unexpected(records.error());
+  if (!records) return std::unexpected(records.error());
   ByteWriter all;
   for (const std::string& record : *records) all.text(erased(record).value_or(record));
   return RecordsSum{from + records->size(), hash_of(all.view())};

@@ -10,9 +10,9 @@
 #include <atomic>
 #include <chrono>
 #include <cstddef>
+#include <expected>
 #include <memory>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "actors/runtime/routing/ask_frames.hpp"
 #include "actors/runtime/runtime.hpp"
@@ -27,10 +27,10 @@ struct RecordsSum {
   bool operator==(const RecordsSum&) const = default;
 };
 // From `from` up to but not including `until`, and no more than `bytes_max` behind the first.
-[[nodiscard]] tl::expected<RecordsSum, StorageError> sum_of_records(const Journal& journal,
-                                                                    ShardNumber shard, Offset from,
-                                                                    Offset until,
-                                                                    std::size_t bytes_max);
+[[nodiscard]] std::expected<RecordsSum, StorageError> sum_of_records(const Journal& journal,
+                                                                     ShardNumber shard, Offset from,
+                                                                     Offset until,
+                                                                     std::size_t bytes_max);
 
 // For another node that compares: what its question comes to here.
 void answer_comparison(const Runtime& runtime, const std::string& question, Callback<Told> done);

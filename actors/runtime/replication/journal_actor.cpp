@@ -38,7 +38,7 @@ struct SyncRequest {
   std::shared_ptr<const std::string> record;
 };
 struct SyncAnswer {
-  tl::expected<RedoNumber, StorageError> outcome;
+  std::expected<RedoNumber, StorageError> outcome;
 };
 struct CopyDerived {
   std::optional<Copies::Derived> what;
@@ -307,7 +307,7 @@ class JournalActor {
     Replicator::Written written;
     if (!has_failed()) ask_replicator([&] { written = replicator().write(appends); });
     if (written.outcomes.size() != appends.size())
-      written.outcomes.assign(appends.size(), tl::unexpected(StorageError::unavailable));
+      written.outcomes.assign(appends.size(), std::unexpected(StorageError::unavailable));
     INVARIANT(written.outcomes.size() == appends.size() && responses.size() == appends.size());
 
     std::vector<FeedRecord> committed;
@@ -331,7 +331,7 @@ class JournalActor {
     if (!writer_ || has_failed()) return;
     auto record = replicator().take_record();
     if (!record) return;
-    const auto synced = [this](const tl::expected<RedoNumber, StorageError>& outcome) {
+    const auto synced = [this](const std::expected<RedoNumber, StorageError>& outcome) {
       News news;
       ask_replicator([&] { news = replicator().synced(outcome); });
       take(std::move(news), {});
@@ -339,7 +339,7 @@ class JournalActor {
     };
     self_->request(writer_, caf::infinite, SyncRequest{std::move(record)})
         .then([synced](const SyncAnswer& answer) { synced(answer.outcome); },
-              [synced](const caf::error&) { synced(tl::unexpected(StorageError::unavailable)); });
+              [synced](const caf::error&) { synced(std::unexpected(StorageError::unavailable)); });
   }
 
   // ---- what comes of them
@@ -410,7 +410,7 @@ class JournalActor {
     for (auto& [number, turn] : std::exchange(waiting_, {}))
       for (auto& response : turn.responses)
         if (response.pending())
-          answer(*runtime_, response, tl::unexpected(StorageError::unavailable));
+          answer(*runtime_, response, std::unexpected(StorageError::unavailable));
     if (!appends_.empty()) flush_soon();
     answer_if_handed_over();
   }

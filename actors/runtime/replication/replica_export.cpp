@@ -112,7 +112,7 @@ ShardSource remote_source(const Runtime& runtime, NodeNumber holder, ShardNumber
       if (auto answer = ExportCall{runtime, *node, question}.wait()) return *std::move(answer);
       *node = static_cast<NodeNumber>(*node % nodes_max + 1);
     }
-    return tl::unexpected("no replica of shard " + std::to_string(shard) + " answers");
+    return std::unexpected("no replica of shard " + std::to_string(shard) + " answers");
   };
   return {end, [fetch](Offset from) { return fetch(ExportKind::records, from); },
           [fetch] { return fetch(ExportKind::kept_rows, 0); }};
@@ -188,7 +188,7 @@ ShardSources cluster_sources(const Runtime& runtime, ExportScope scope) {
 // The cut is at the highest stamp that is acknowledged now. Each question carries that stamp, so
 // after the second round every node stamps later records above it. The ends of the third round
 // therefore include the causes of all records up to the cut.
-tl::expected<ShardSources, std::string> consistent_cut(const Runtime& runtime) {
+std::expected<ShardSources, std::string> consistent_cut(const Runtime& runtime) {
   const auto acknowledged = [&runtime] {
     return runtime.forwarding ? cluster_sources(runtime, ExportScope::acknowledged)
                               : standalone_sources(runtime.journal);
@@ -205,7 +205,7 @@ tl::expected<ShardSources, std::string> consistent_cut(const Runtime& runtime) {
     auto later = std::exchange(sources[shard], std::nullopt);
     if (!earlier || !later) continue;
     auto cut = cut_after(last, shard, *std::move(later), earlier->end);
-    if (!cut) return tl::unexpected(std::move(cut.error()));
+    if (!cut) return std::unexpected(std::move(cut.error()));
     sources[shard] = *std::move(cut);
   }
   return sources;

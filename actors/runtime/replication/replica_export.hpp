@@ -21,7 +21,7 @@ enum class ExportScope : std::uint8_t {
 
 // Every acknowledged write, and no record without the records that led to it in other shards. A
 // shard without a quorum is missing. It also works on a standalone node.
-[[nodiscard]] tl::expected<ShardSources, std::string> consistent_cut(const Runtime& runtime);
+[[nodiscard]] std::expected<ShardSources, std::string> consistent_cut(const Runtime& runtime);
 
 void answer_replica_export(const Runtime& runtime, const std::string& question,
                            Callback<Told> done);

@@ -111,7 +111,7 @@ void Replicator::open(ShardNumber shard) {
   }
 }
 
-tl::expected<std::vector<Epoch>, StorageError> Replicator::lead(
+std::expected<std::vector<Epoch>, StorageError> Replicator::lead(
     std::span<const ShardNumber> shards) {
   for (const ShardNumber shard : shards) {
     open(shard);
@@ -120,24 +120,24 @@ tl::expected<std::vector<Epoch>, StorageError> Replicator::lead(
   for (int ticks = 0; ticks < lead_ticks_max; ++ticks) {
     Step step;
     take(step);
-    if (step.news.has_failed) return tl::unexpected(StorageError::unavailable);
+    if (step.news.has_failed) return std::unexpected(StorageError::unavailable);
     if (led_ == open_) break;
     operations_->tick_all();
   }
   std::vector<Epoch> epochs;
   for (const ShardNumber shard : shards) {
-    if (!groups_[shard].leads) return tl::unexpected(StorageError::unavailable);
+    if (!groups_[shard].leads) return std::unexpected(StorageError::unavailable);
     epochs.push_back(groups_[shard].first.term);
   }
   return epochs;
 }
 
 // The record is empty: its number says where the store ends.
-tl::expected<StorePast, StorageError> Replicator::begin_start(StorePast past, std::uint64_t id,
-                                                              NodeStores stores) {
+std::expected<StorePast, StorageError> Replicator::begin_start(StorePast past, std::uint64_t id,
+                                                               NodeStores stores) {
   std::string record = encode_proposal({}, {});
   const auto number = journal_.sync(record);
-  if (!number) return tl::unexpected(number.error());
+  if (!number) return std::unexpected(number.error());
   journal_.keep(*number, std::move(record));
   past.begin(id, *number - 1);
   witnesses_.begin(past);
@@ -146,7 +146,7 @@ tl::expected<StorePast, StorageError> Replicator::begin_start(StorePast past, st
   ask_about_members();
   ask_about_homes();
   own_ = replica_at(options_.self);
-  if (const auto loaded = load_replicas(); !loaded) return tl::unexpected(loaded.error());
+  if (const auto loaded = load_replicas(); !loaded) return std::unexpected(loaded.error());
   News none;  // no leader is known yet
   look_after_placement(none);
   return past;
@@ -199,7 +199,7 @@ Replicator::Written Replicator::write(std::span<const Append> appends) {
   step.places = taken;
   take(step);
   std::vector<std::optional<Outcome>> outcomes(appends.size(),
-                                               tl::unexpected(StorageError::stale_epoch));
+                                               std::unexpected(StorageError::stale_epoch));
   for (std::size_t i = 0; i < taken.size(); ++i) outcomes[taken[i]] = step.outcomes[i];
   return {step.number, std::move(outcomes), std::move(step.news)};
 }
@@ -255,7 +255,7 @@ void Replicator::take(Step& step) {
   for (const ShardNumber shard : step.refused)
     for (std::size_t i = 0; i < step.outcomes.size(); ++i)
       if (step.appends[i].shard == shard && !*step.outcomes[i])
-        step.outcomes[i] = tl::unexpected(StorageError::stale_epoch);
+        step.outcomes[i] = std::unexpected(StorageError::stale_epoch);
   commits_by_sync(step) ? write_whole(step) : write_and_wait(step);
   for (const auto& [shard, read] : step.reads) rounds_.on_index(shard, read.ticket, read.index);
   look_after(step.news);
@@ -545,13 +545,13 @@ bool Replicator::take_part() {
   return true;
 }
 
-Replicator::News Replicator::synced(const tl::expected<RedoNumber, StorageError>& outcome) {
+Replicator::News Replicator::synced(const std::expected<RedoNumber, StorageError>& outcome) {
   News news;
   finish(outcome, news);
   return news;
 }
 
-void Replicator::finish(const tl::expected<RedoNumber, StorageError>& outcome, News& news) {
+void Replicator::finish(const std::expected<RedoNumber, StorageError>& outcome, News& news) {
   INVARIANT(is_syncing());
   const auto record = std::exchange(under_way_, nullptr);
   disk_.end_sync();
@@ -610,9 +610,9 @@ void Replicator::resolve(const AppliedEntry& applied, News& news) {
   };
   for (; !pending.empty() && is_told(pending.front()); pending.pop_front(), --waiting_) {
     const Group::Pending& one = pending.front();
-    Outcome outcome = tl::unexpected(StorageError::stale_epoch);
+    Outcome outcome = std::unexpected(StorageError::stale_epoch);
     if (applied.is_copy && one.entry.index <= place.index) {
-      outcome = tl::unexpected(StorageError::undecided);
+      outcome = std::unexpected(StorageError::undecided);
     } else if (one.entry == place) {
       outcome = one.answer;
       if (outcome) outcome->first_seq += applied.first_seq;
@@ -628,7 +628,7 @@ void Replicator::lose_all(News& news) {
   for (Group& group : groups_)
     for (; !group.pending.empty(); group.pending.pop_front(), --waiting_)
       news.resolved.push_back({group.pending.front().turn, group.pending.front().append,
-                               tl::unexpected(StorageError::unavailable)});
+                               std::unexpected(StorageError::unavailable)});
 }
 
 }  // namespace usher

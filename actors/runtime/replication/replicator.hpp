@@ -26,6 +26,7 @@
 
 #include <atomic>
 #include <cstdint>
+#include <expected>
 #include <functional>
 #include <map>
 #include <memory>
@@ -34,7 +35,6 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <utility>
 #include <vector>
 
@@ -100,7 +100,7 @@ struct NodeStores {
 
 class Replicator {
  public:
-  using Outcome = tl::expected<Appended, StorageError>;
+  using Outcome = std::expected<Appended, StorageError>;
   using TurnNumber = std::uint64_t;  // of a call of write()
 
   // Of an append that had waited.
@@ -154,7 +154,7 @@ class Replicator {
   // the epochs in the order of the shards. `unavailable` also when they are not led within so many
   // ticks.
   static constexpr int lead_ticks_max = 10'000;
-  [[nodiscard]] tl::expected<std::vector<Epoch>, StorageError> lead(
+  [[nodiscard]] std::expected<std::vector<Epoch>, StorageError> lead(
       std::span<const ShardNumber> shards);
 
   // As Journal::write, of shards that are led here; the others are refused as stale. Not while a
@@ -181,8 +181,8 @@ class Replicator {
   // Before open(), by who starts the node, so that an old copy of the store is noticed
   // (witnesses.hpp). `past`: what was kept beside the store, empty at first. What is returned has
   // to be on the disk before open().
-  [[nodiscard]] tl::expected<StorePast, StorageError> begin_start(StorePast past, std::uint64_t id,
-                                                                  NodeStores stores);
+  [[nodiscard]] std::expected<StorePast, StorageError> begin_start(StorePast past, std::uint64_t id,
+                                                                   NodeStores stores);
   // Once: greets the others. When they have answered, a later turn opens the held groups, and would
   // lead those that are at home here.
   [[nodiscard]] News open();
@@ -198,7 +198,7 @@ class Replicator {
   // What is to be synced now (Journal::sync), or null: nothing, or a sync is under way. Then what
   // came of it; the core hears of it with the next turn.
   [[nodiscard]] std::shared_ptr<const std::string> take_record();
-  [[nodiscard]] News synced(const tl::expected<RedoNumber, StorageError>& outcome);
+  [[nodiscard]] News synced(const std::expected<RedoNumber, StorageError>& outcome);
   [[nodiscard]] bool is_syncing() const { return under_way_ != nullptr; }
   // What follows from the records of a copy, or of a part; nullopt: they can't be read.
   void copied(ShardNumber shard, std::uint64_t number, std::optional<Copies::Derived> derived);
@@ -276,7 +276,7 @@ class Replicator {
   [[nodiscard]] bool can_wait(const Post& post);
   [[nodiscard]] bool reads_now(NodeNumber node) const;
   void tell_readers(News& news);
-  void finish(const tl::expected<RedoNumber, StorageError>& outcome, News& news);
+  void finish(const std::expected<RedoNumber, StorageError>& outcome, News& news);
   [[nodiscard]] bool take_part();
   [[nodiscard]] bool take_waiting_again();
   void apply(std::span<const LogPlace> committed, News& news);
@@ -318,7 +318,7 @@ class Replicator {
   void apply_config(const LogPlace& applied);
 
   // Partial replication (replicator_placement.cpp).
-  [[nodiscard]] tl::expected<void, StorageError> load_replicas();
+  [[nodiscard]] std::expected<void, StorageError> load_replicas();
   void read_map();
   [[nodiscard]] ReplicaId member_at(ShardNumber shard, NodeNumber node) const;  // 0: none
   // The replica itself if it is not on its node's current store.

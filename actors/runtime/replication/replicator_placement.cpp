@@ -14,16 +14,16 @@ constexpr std::uint64_t holdings_interval = 10;
 
 // ---- the map and the local replicas
 
-tl::expected<void, StorageError> Replicator::load_replicas() {
+std::expected<void, StorageError> Replicator::load_replicas() {
   for (ShardNumber shard = 0; shard < journal_.shard_count(); ++shard) {
     Group& group = groups_[shard];
     const auto id = read_replica_id(journal_.store(), shard, stores_.cluster);
-    if (!id) return tl::unexpected(id.error());
+    if (!id) return std::unexpected(id.error());
     group.has_stored_id = id->has_value();
     group.id = id->value_or(own_);
     if (!journal_.holds(shard)) continue;
     auto config = read_config(journal_.store(), shard, stores_.cluster);
-    if (!config) return tl::unexpected(config.error());
+    if (!config) return std::unexpected(config.error());
     if (*config) group.config = **std::move(config);
   }
   return {};
@@ -216,7 +216,7 @@ void Replicator::close_group(ShardNumber shard, News& news) {
   Group& group = groups_[shard];
   operations_->drop(shard);
   for (const Group::Pending& one : group.pending)
-    news.resolved.push_back({one.turn, one.append, tl::unexpected(StorageError::undecided)});
+    news.resolved.push_back({one.turn, one.append, std::unexpected(StorageError::undecided)});
   waiting_ -= group.pending.size();
   std::erase_if(next_->promises, [shard](const auto& one) { return one.shard == shard; });
   kept_.begin(shard, {});

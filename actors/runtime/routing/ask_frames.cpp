@@ -127,7 +127,7 @@ std::optional<AnswerFrame> parse_answer(std::string_view bytes) {
   if (auto* told = std::get_if<Told>(&found)) return AnswerFrame{number, std::move(*told), stamp};
   auto refusal = refusal_of(std::get<RefusedForm>(std::move(found)));
   if (!refusal) return std::nullopt;
-  return AnswerFrame{number, tl::unexpected(*std::move(refusal)), stamp};
+  return AnswerFrame{number, std::unexpected(*std::move(refusal)), stamp};
 }
 
 std::string name_of_slot(Slot slot) { return ByteWriter{}.u16(slot).take(); }

@@ -36,7 +36,7 @@ constexpr DurationMs news_ms_max = 2'000;
 // What is out when the node stops has so long to come back.
 constexpr DurationMs farewell_ms = 1'000;
 
-tl::unexpected<Refusal> refused(Failure why) { return tl::unexpected(Refusal{why, 0, {}}); }
+std::unexpected<Refusal> refused(Failure why) { return std::unexpected(Refusal{why, 0, {}}); }
 
 CommitStamp stamp_for(const Runtime& runtime, std::uint16_t peer_version) {
   return peer_version >= link_version_of_stamps ? runtime.journal.known_stamp() : 0;
@@ -59,7 +59,7 @@ class Question final : public Errand {
     if (!answer && forwarding.tries_again(shared_from_this(), answer.error())) return;
     done_(std::move(answer));
   }
-  void refuse(Refusal refusal) override { done_(tl::unexpected(std::move(refusal))); }
+  void refuse(Refusal refusal) override { done_(std::unexpected(std::move(refusal))); }
 
  private:
   const AskFrame frame_;
@@ -93,7 +93,7 @@ class AggregateErrand final : public Errand {
   void hear(Forwarding&, Answered<Told> answer) override {
     finish_(decode_told(std::move(answer), typed_.answer));
   }
-  void refuse(Refusal refusal) override { request_->answer(tl::unexpected(std::move(refusal))); }
+  void refuse(Refusal refusal) override { request_->answer(std::unexpected(std::move(refusal))); }
 
  private:
   const Runtime& runtime_;
@@ -112,7 +112,7 @@ Answered<AnySeen> decode_told(Answered<Told> told, AnswerFormat format) {
   if (!told) {
     const auto* rejection = std::get_if<Rejection>(&told.error().why);
     if (rejection && *rejection > format.last) return refused(Failure::unknown);
-    return tl::unexpected(std::move(told.error()));
+    return std::unexpected(std::move(told.error()));
   }
   auto state = format.decode(told->state);
   if (!state || told->version == 0) return refused(Failure::unknown);
@@ -134,7 +134,7 @@ bool detail::serve_request(const Runtime& runtime, Slot slot, const AskFrame& fr
   if (runtime.leaders[shard].load(std::memory_order_acquire) != runtime.cluster.self) return false;
   auto answered = [&runtime, typed, shard, stream = frame.to, asker,
                    done = noted(typed.name, shard, done)](const Answered<AnySeen>& answer) {
-    if (!answer) return done(tl::unexpected(answer.error()));
+    if (!answer) return done(std::unexpected(answer.error()));
     if (asker.is_gone()) {
       const TimeMs deadline = runtime.clock.now_ms() + runtime.options.stalled_append_ms;
       if (auto undo = typed.take_back(stream, answer->state.get(), deadline))
@@ -226,7 +226,7 @@ void Forwarding::ask_for_lines(NodeNumber node, std::string request_id, TimeMs d
                                Callback<std::vector<log::KeptLine>> done) {
   ask_node(node, AskFrame::What::lines, std::move(request_id), deadline,
            [done = std::move(done)](const Answered<Told>& told) {
-             if (!told) return done(tl::unexpected(told.error()));
+             if (!told) return done(std::unexpected(told.error()));
              auto lines = read_all<std::vector<log::KeptLine>>(told->state);
              if (!lines) return done(refused(Failure::unknown));
              done(*std::move(lines));

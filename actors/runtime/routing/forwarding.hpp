@@ -204,7 +204,7 @@ caf::actor spawn_forwarding_actor(caf::actor_system& system, const Runtime& runt
 
 template <class A>
 Answered<Told> told(const Answered<Seen<A>>& answer) {
-  if (!answer) return tl::unexpected(answer.error());
+  if (!answer) return std::unexpected(answer.error());
   return Told{answer->version, encode_state(*answer->state)};
 }
 

@@ -21,16 +21,16 @@ std::string numeric(const addrinfo& found) {
 
 }  // namespace
 
-tl::expected<ListenAddress, std::string> listen_address(const std::string& text) {
+std::expected<ListenAddress, std::string> listen_address(const std::string& text) {
   const auto place = host_port(text);
-  if (!place) return tl::unexpected("'" + text + "' is not HOST:PORT");
+  if (!place) return std::unexpected("'" + text + "' is not HOST:PORT");
   addrinfo hints{};
   hints.ai_family = AF_UNSPEC;
   hints.ai_socktype = SOCK_STREAM;
   addrinfo* found = nullptr;
   const int failed = getaddrinfo(place->host.c_str(), nullptr, &hints, &found);
   if (failed != 0)
-    return tl::unexpected(
+    return std::unexpected(
         place->host + " is not an IP address or a resolvable host name: " + gai_strerror(failed));
   const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> all{found, freeaddrinfo};
   const addrinfo* best = found;

@@ -19,26 +19,26 @@ namespace {
 
 using asio::ip::tcp;
 
-tl::expected<tcp::endpoint, std::string> endpoint_of(const ListenAddress& address) {
+std::expected<tcp::endpoint, std::string> endpoint_of(const ListenAddress& address) {
   asio::error_code error;
   const auto ip = asio::ip::make_address(address.address, error);
-  if (error) return tl::unexpected("not an IP address: " + address.address);
+  if (error) return std::unexpected("not an IP address: " + address.address);
   return tcp::endpoint(ip, address.port);
 }
 
 // Is it a listening stream socket, and of which family? One with a path has no clients' addresses,
 // by which limits go, and no port.
-tl::expected<tcp, std::string> family_of(int socket) {
+std::expected<tcp, std::string> family_of(int socket) {
   int listening = 0;
   socklen_t size = sizeof(listening);
   sockaddr_storage name{};
   socklen_t name_size = sizeof(name);
   if (getsockopt(socket, SOL_SOCKET, SO_ACCEPTCONN, &listening, &size) != 0 || listening == 0 ||
       getsockname(socket, reinterpret_cast<sockaddr*>(&name), &name_size) != 0)
-    return tl::unexpected("inherited descriptor " + std::to_string(socket) +
-                          " is not a listening socket");
+    return std::unexpected("inherited descriptor " + std::to_string(socket) +
+                           " is not a listening socket");
   if (name.ss_family != AF_INET && name.ss_family != AF_INET6)
-    return tl::unexpected<std::string>(
+    return std::unexpected<std::string>(
         "the service manager's socket must have an address and a port, such as "
         "ListenStream=127.0.0.1:3000");
   return name.ss_family == AF_INET6 ? tcp::v6() : tcp::v4();
@@ -79,23 +79,23 @@ Listener::Listener(Threads threads, FrontState& state, bool tls)
       acceptor_(threads.front()->context()),
       pause_timer_(threads.front()->context()) {}
 
-tl::expected<std::unique_ptr<Listener>, std::string> Listener::open(const ListenAddress& address,
-                                                                    int inherited, Threads threads,
-                                                                    FrontState& state) {
+std::expected<std::unique_ptr<Listener>, std::string> Listener::open(const ListenAddress& address,
+                                                                     int inherited, Threads threads,
+                                                                     FrontState& state) {
   std::unique_ptr<Listener> listener(new Listener(threads, state, address.tls));
   asio::error_code error;
   if (inherited >= 0) {
     const auto family = family_of(inherited);
-    if (!family) return tl::unexpected(family.error());
+    if (!family) return std::unexpected(family.error());
     listener->acceptor_.assign(*family, inherited, error);
-    if (error) return tl::unexpected("inherited socket: " + error.message());
+    if (error) return std::unexpected("inherited socket: " + error.message());
   } else {
     const auto endpoint = endpoint_of(address);
-    if (!endpoint) return tl::unexpected(endpoint.error());
+    if (!endpoint) return std::unexpected(endpoint.error());
     error = bind_and_listen(listener->acceptor_, *endpoint);
     if (error)
-      return tl::unexpected("cannot listen on " + address.address + ":" +
-                            std::to_string(address.port) + ": " + error.message());
+      return std::unexpected("cannot listen on " + address.address + ":" +
+                             std::to_string(address.port) + ": " + error.message());
   }
   listener->acceptor_.non_blocking(true, error);
   return listener;

@@ -4,10 +4,10 @@
 #include <asio/ip/tcp.hpp>
 #include <asio/steady_timer.hpp>
 #include <cstdint>
+#include <expected>
 #include <memory>
 #include <span>
 #include <string>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "base/host_port.hpp"
@@ -22,14 +22,14 @@ struct ListenAddress {
 };
 // Of "HOST:PORT", where an IPv6 address stands in brackets. A name is looked up: of several
 // addresses an IPv4 one is taken.
-[[nodiscard]] tl::expected<ListenAddress, std::string> listen_address(const std::string& text);
+[[nodiscard]] std::expected<ListenAddress, std::string> listen_address(const std::string& text);
 
 using Threads = std::span<const std::unique_ptr<IoThread>>;
 
 class Listener {
  public:
   // Binds and listens, or takes over `inherited` (a listening socket; -1: none).
-  [[nodiscard]] static tl::expected<std::unique_ptr<Listener>, std::string> open(
+  [[nodiscard]] static std::expected<std::unique_ptr<Listener>, std::string> open(
       const ListenAddress& address, int inherited, Threads threads, FrontState& state);
 
   [[nodiscard]] HostPort address() const;

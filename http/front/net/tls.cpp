@@ -4,11 +4,11 @@
 
 namespace usher::http {
 
-tl::expected<void, std::string> TlsContext::load() {
+std::expected<void, std::string> TlsContext::load() {
   auto context = std::make_shared<asio::ssl::context>(asio::ssl::context::tls_server);
   asio::error_code error;
   const auto failed = [&](const std::string& what) {
-    return tl::unexpected(what + ": " + error.message());
+    return std::unexpected(what + ": " + error.message());
   };
   context->use_certificate_chain_file(files_.certificate, error);
   if (error) return failed("certificate " + files_.certificate);
@@ -19,7 +19,7 @@ tl::expected<void, std::string> TlsContext::load() {
 
   SSL_CTX* native = context->native_handle();
   if (SSL_CTX_check_private_key(native) != 1)
-    return tl::unexpected("key " + files_.key + " does not belong to " + files_.certificate);
+    return std::unexpected("key " + files_.key + " does not belong to " + files_.certificate);
   SSL_CTX_set_min_proto_version(native, TLS1_2_VERSION);
   SSL_CTX_set_options(
       native, SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION | SSL_OP_CIPHER_SERVER_PREFERENCE);

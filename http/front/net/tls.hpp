@@ -2,10 +2,10 @@
 #pragma once
 
 #include <asio/ssl/context.hpp>
+#include <expected>
 #include <memory>
 #include <mutex>
 #include <string>
-#include <tl/expected.hpp>
 
 namespace usher::http {
 
@@ -19,7 +19,7 @@ class TlsContext {
   explicit TlsContext(TlsFiles files) : files_(std::move(files)) {}
 
   // Reads the files again. On an error the context in use stays.
-  [[nodiscard]] tl::expected<void, std::string> load();
+  [[nodiscard]] std::expected<void, std::string> load();
   // Null before the first load. Any thread.
   [[nodiscard]] std::shared_ptr<asio::ssl::context> current() const;
 

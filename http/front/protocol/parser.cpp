@@ -15,7 +15,7 @@ namespace {
 // Each takes 64 bytes, however short it is written, until its request is answered.
 constexpr std::size_t query_parameters_max = 100;
 
-tl::expected<void, std::string> read_query(std::string_view text, Request& request) {
+std::expected<void, std::string> read_query(std::string_view text, Request& request) {
   while (!text.empty()) {
     const auto end = std::min(text.find('&'), text.size());
     const auto pair = text.substr(0, end);
@@ -24,10 +24,10 @@ tl::expected<void, std::string> read_query(std::string_view text, Request& reque
     const auto equals = std::min(pair.find('='), pair.size());
     auto name = percent_decoded(pair.substr(0, equals), true);
     auto value = percent_decoded(pair.substr(std::min(equals + 1, pair.size())), true);
-    if (!name || !value) return tl::unexpected(std::string("Malformed escape in the query"));
+    if (!name || !value) return std::unexpected(std::string("Malformed escape in the query"));
     if (request.query.size() == query_parameters_max)
-      return tl::unexpected("The query has more than " + std::to_string(query_parameters_max) +
-                            " parameters");
+      return std::unexpected("The query has more than " + std::to_string(query_parameters_max) +
+                             " parameters");
     request.query.emplace_back(std::move(*name), std::move(*value));
   }
   return {};
@@ -69,21 +69,21 @@ std::string escaped_target(std::string_view target) {
   return out;
 }
 
-tl::expected<Request, std::string> parse_request(FramedRequest& framed) {
+std::expected<Request, std::string> parse_request(FramedRequest& framed) {
   Request request;
   const bool is_plain = is_ascii(framed.target);
   if (!is_plain && !is_utf8(framed.target))
-    return tl::unexpected(std::string("The request target is not UTF-8: percent-encode it"));
+    return std::unexpected(std::string("The request target is not UTF-8: percent-encode it"));
   if (!is_plain) request.target = escaped_target(framed.target);
 
   const std::string_view target = is_plain ? framed.target : request.target;
   const auto question = std::min(target.find('?'), target.size());
   auto path = path_from(target.substr(0, question));
-  if (!path) return tl::unexpected(std::string("Malformed escape in the path"));
-  if (path->find('\0') != std::string::npos) return tl::unexpected(std::string("NUL in the path"));
+  if (!path) return std::unexpected(std::string("Malformed escape in the path"));
+  if (path->find('\0') != std::string::npos) return std::unexpected(std::string("NUL in the path"));
   request.path = std::move(*path);
   if (auto read = read_query(target.substr(std::min(question + 1, target.size())), request); !read)
-    return tl::unexpected(std::move(read.error()));
+    return std::unexpected(std::move(read.error()));
 
   if (is_plain) request.target = std::move(framed.target);
   request.method = std::move(framed.method);

@@ -13,7 +13,7 @@
 namespace usher::http {
 namespace {
 
-using CellError = tl::unexpected<Phrase>;
+using CellError = std::unexpected<Phrase>;
 
 // In folded form.
 std::string_view sign_of_currency(std::string_view code) {
@@ -55,7 +55,7 @@ std::string quoted_cell(std::string_view text) {
          (rest.empty() ? "\"" : "…\"");
 }
 
-tl::expected<std::string, Phrase> read_label(std::string_view text) {
+std::expected<std::string, Phrase> read_label(std::string_view text) {
   const auto too_long = [] {
     return CellError{phrase("is longer than {0} bytes", label_bytes_max)};
   };
@@ -81,7 +81,8 @@ tl::expected<std::string, Phrase> read_label(std::string_view text) {
   return CellError{phrase("contains the control character {0}", code_point_name(found->character))};
 }
 
-tl::expected<Money, Phrase> read_show_price(std::string_view text, const ValidationLimits& limits) {
+std::expected<Money, Phrase> read_show_price(std::string_view text,
+                                             const ValidationLimits& limits) {
   const auto amount = [&](std::int64_t minor) { return price_phrase({minor}, limits.currency); };
   const auto price = parse_money(text, limits.currency);
   if (!price && price.error() == MoneyError::not_a_number)
@@ -98,7 +99,8 @@ tl::expected<Money, Phrase> read_show_price(std::string_view text, const Validat
   return *price;
 }
 
-tl::expected<Money, Phrase> read_price_cell(std::string_view text, const ValidationLimits& limits) {
+std::expected<Money, Phrase> read_price_cell(std::string_view text,
+                                             const ValidationLimits& limits) {
   constexpr auto none = std::string_view::npos;
   const std::string plain = text.size() <= label_bytes_max ? folded(text) : std::string{};
   std::string_view number = trimmed(plain);

@@ -2,10 +2,10 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "actors/market/domain/shows/seat_marks.hpp"
 #include "base/phrase.hpp"
@@ -20,14 +20,14 @@ inline constexpr double coordinate_max = 1e9;
 [[nodiscard]] std::string quoted_cell(std::string_view text);
 
 // The name of a section, row, seat or category: normalized, trimmed, and with single spaces.
-[[nodiscard]] tl::expected<std::string, Phrase> read_label(std::string_view text);
+[[nodiscard]] std::expected<std::string, Phrase> read_label(std::string_view text);
 
 // A plain decimal that is zero or that the gateway can charge.
-[[nodiscard]] tl::expected<Money, Phrase> read_show_price(std::string_view text,
-                                                          const ValidationLimits& limits);
+[[nodiscard]] std::expected<Money, Phrase> read_show_price(std::string_view text,
+                                                           const ValidationLimits& limits);
 // Likewise with a decimal comma, thousands separators or the shop's currency: "1.234,50 EUR".
-[[nodiscard]] tl::expected<Money, Phrase> read_price_cell(std::string_view text,
-                                                          const ValidationLimits& limits);
+[[nodiscard]] std::expected<Money, Phrase> read_price_cell(std::string_view text,
+                                                           const ValidationLimits& limits);
 
 // In any letter case. An empty text is an ordinary seat.
 [[nodiscard]] std::optional<SeatKind> read_seat_kind(std::string_view text);

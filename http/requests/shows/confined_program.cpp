@@ -75,10 +75,10 @@ std::optional<pid_t> spawn(std::vector<std::string> command, std::vector<std::st
 }  // namespace
 }  // namespace confined_program
 
-tl::expected<std::string, ProgramFailure> run_confined(const std::vector<std::string>& command,
-                                                       std::vector<std::string> environment,
-                                                       std::string_view input,
-                                                       const ProgramLimits& limits) {
+std::expected<std::string, ProgramFailure> run_confined(const std::vector<std::string>& command,
+                                                        std::vector<std::string> environment,
+                                                        std::string_view input,
+                                                        const ProgramLimits& limits) {
   using namespace confined_program;
   std::vector<std::string> confined{"timeout",
                                     "--kill-after=1",
@@ -92,16 +92,16 @@ tl::expected<std::string, ProgramFailure> run_confined(const std::vector<std::st
   if (const char* path = std::getenv("PATH")) environment.push_back(std::string{"PATH="} + path);
   const MemoryFile in, out;
   const auto pid = in.fill(input) ? spawn(confined, environment, in, out) : std::nullopt;
-  if (!pid) return tl::unexpected{ProgramFailure::not_started};
+  if (!pid) return std::unexpected{ProgramFailure::not_started};
   int status = 0;
   while (::waitpid(*pid, &status, 0) < 0)
-    if (errno != EINTR) return tl::unexpected{ProgramFailure::not_started};
+    if (errno != EINTR) return std::unexpected{ProgramFailure::not_started};
   const int code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-  if (code == status_timed_out) return tl::unexpected{ProgramFailure::timed_out};
+  if (code == status_timed_out) return std::unexpected{ProgramFailure::timed_out};
   if (code > status_timed_out && code <= status_not_found)
-    return tl::unexpected{ProgramFailure::not_started};
+    return std::unexpected{ProgramFailure::not_started};
   auto output = code == 0 ? out.content() : std::nullopt;
-  if (!output) return tl::unexpected{ProgramFailure::failed};
+  if (!output) return std::unexpected{ProgramFailure::failed};
   return *std::move(output);
 }
 

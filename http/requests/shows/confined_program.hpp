@@ -4,9 +4,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 namespace usher::http {
@@ -20,7 +20,7 @@ struct ProgramLimits {
 enum class ProgramFailure : std::uint8_t { not_started, timed_out, failed };
 
 // Blocks. `input` is its standard input, as a file that can be sought. Returns its standard output.
-[[nodiscard]] tl::expected<std::string, ProgramFailure> run_confined(
+[[nodiscard]] std::expected<std::string, ProgramFailure> run_confined(
     const std::vector<std::string>& command, std::vector<std::string> environment,
     std::string_view input, const ProgramLimits& limits);
 

@@ -105,7 +105,7 @@ struct Header {
 
 // The first line that is complete with standard names, or else with aliases, or else the most
 // likely one.
-tl::expected<Header, Phrase> find_header(const EncodedText& file, const ColumnMapping& mapping) {
+std::expected<Header, Phrase> find_header(const EncodedText& file, const ColumnMapping& mapping) {
   std::optional<Header> best;
   TextCursor text{file};
   for (std::size_t line = 1; line <= header_line_max && !text.piece().empty(); ++line) {
@@ -224,9 +224,9 @@ Attempt read_seats(const EncodedText& file, const Header& header, const ImportRu
   std::size_t accepted = 0;
   const auto read = Records{header.separator}.read(
       text, header.line + 1, [&](std::size_t line, const Cells& cells) {
-        return table.add(line, cells).map([&] { accepted = line; });
+        return table.add(line, cells).transform([&] { accepted = line; });
       });
-  if (!read) return {tl::unexpected{read.error()}, accepted};
+  if (!read) return {std::unexpected{read.error()}, accepted};
   Attempt attempt{std::move(table).finish(), accepted};
   if (attempt.seats) attempt.seats->columns = header.fields.columns();
   return attempt;
@@ -237,7 +237,7 @@ Attempt read_seats(const EncodedText& file, const Header& header, const ImportRu
 
 SeatImport import_csv(const EncodedText& text, const ImportRules& rules) {
   auto header = seat_csv::find_header(text, rules.columns);
-  if (!header) return tl::unexpected{header.error()};
+  if (!header) return std::unexpected{header.error()};
   if (const Phrase fault = header->fields.fault(rules.allows_unpriced); !fault.empty())
     return error_in_line(header->line, fault);
   auto first = seat_csv::read_seats(text, *header, rules);
@@ -249,9 +249,9 @@ SeatImport import_csv(const EncodedText& text, const ImportRules& rules) {
   return std::move(second.lines_accepted > first.lines_accepted ? second.seats : first.seats);
 }
 
-tl::expected<SeatColumns, Phrase> columns_of_csv(const EncodedText& text,
-                                                 const ColumnMapping& mapping) {
-  return seat_csv::find_header(text, mapping).map([](const seat_csv::Header& header) {
+std::expected<SeatColumns, Phrase> columns_of_csv(const EncodedText& text,
+                                                  const ColumnMapping& mapping) {
+  return seat_csv::find_header(text, mapping).transform([](const seat_csv::Header& header) {
     return header.fields.columns();
   });
 }

@@ -62,7 +62,7 @@ class FormReader {
 
   template <class T>
   [[nodiscard]] Validated<T> finish(T value) {
-    if (!complaints_.empty()) return tl::unexpected{std::move(complaints_)};
+    if (!complaints_.empty()) return std::unexpected{std::move(complaints_)};
     return value;
   }
 

@@ -139,13 +139,13 @@ std::string_view JsonNode::text_of(std::string_view name) const {
   return member->text;
 }
 
-tl::expected<JsonNode, Phrase> parse_json_tree(TextCursor& text,
-                                               std::span<const std::string_view> keys,
-                                               const JsonFilter& filter) {
+std::expected<JsonNode, Phrase> parse_json_tree(TextCursor& text,
+                                                std::span<const std::string_view> keys,
+                                                const JsonFilter& filter) {
   JsonInput input{text};
   JsonTreeReader reader{input, keys, filter};
   if (!nlohmann::json::sax_parse(JsonInput::Iterator{&input}, JsonInput::Iterator{}, &reader))
-    return tl::unexpected{reader.error};
+    return std::unexpected{reader.error};
   return std::move(reader.root);
 }
 

@@ -3,11 +3,11 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <functional>
 #include <span>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "base/phrase.hpp"
@@ -37,11 +37,10 @@ struct JsonNode {
 
 // Sees each complete array and object, as the last of the path from the root. It returns whether
 // the node stays in the tree, or an error that ends the parse.
-using JsonFilter = std::function<tl::expected<bool, Phrase>(std::span<const JsonNode> path)>;
+using JsonFilter = std::function<std::expected<bool, Phrase>(std::span<const JsonNode> path)>;
 
 // Members whose key is not in `keys` are checked for their syntax only, and take no memory.
-[[nodiscard]] tl::expected<JsonNode, Phrase> parse_json_tree(TextCursor& text,
-                                                             std::span<const std::string_view> keys,
-                                                             const JsonFilter& filter);
+[[nodiscard]] std::expected<JsonNode, Phrase> parse_json_tree(
+    TextCursor& text, std::span<const std::string_view> keys, const JsonFilter& filter);
 
 }  // namespace usher::http

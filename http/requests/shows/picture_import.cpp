@@ -15,17 +15,19 @@ constexpr ProgramLimits limits{.memory_bytes = 512 * mib, .file_bytes = 8 * mib,
 // Of the longer side.
 constexpr int large_pixels = 1'400, small_pixels = 640, logo_pixels = 320;
 
-using File = tl::expected<std::string, PictureFault>;
+using File = std::expected<std::string, PictureFault>;
 
 File run_vips(const std::vector<std::string>& command, std::string_view input) {
   // Vector code would be compiled at run time, which the service's unit forbids. A temporary file
   // would escape the memory limit.
   const std::vector<std::string> environment{"VIPS_BLOCK_UNTRUSTED=1", "VIPS_CONCURRENCY=1",
                                              "VIPS_NOVECTOR=1", "VIPS_DISC_THRESHOLD=1g"};
-  return run_confined(command, environment, input, limits).map_error([](ProgramFailure failure) {
-    if (failure == ProgramFailure::not_started) return PictureFault::no_converter;
-    return failure == ProgramFailure::timed_out ? PictureFault::too_slow : PictureFault::unreadable;
-  });
+  return run_confined(command, environment, input, limits)
+      .transform_error([](ProgramFailure failure) {
+        if (failure == ProgramFailure::not_started) return PictureFault::no_converter;
+        return failure == ProgramFailure::timed_out ? PictureFault::too_slow
+                                                    : PictureFault::unreadable;
+      });
 }
 
 struct Source {
@@ -35,16 +37,16 @@ struct Source {
 
 // vipsheader decodes no pixel. Its first line is "4000x3000 uchar, ...", perhaps after a name and a
 // colon, and each further line is a field.
-tl::expected<Source, PictureFault> examined(std::string_view upload) {
+std::expected<Source, PictureFault> examined(std::string_view upload) {
   const File header = run_vips({"vipsheader", "--all", "stdin"}, upload);
-  if (!header) return tl::unexpected{header.error()};
+  if (!header) return std::unexpected{header.error()};
   const std::string summary = header->substr(0, header->find('\n'));
   std::istringstream words{summary.substr(summary.find(':') + 1)};
   std::uint32_t width = 0, height = 0;
   char times = 0;
-  if (!(words >> width >> times >> height)) return tl::unexpected{PictureFault::unreadable};
+  if (!(words >> width >> times >> height)) return std::unexpected{PictureFault::unreadable};
   if (std::uint64_t{width} * height > picture_megapixels_max * 1'000'000)
-    return tl::unexpected{PictureFault::too_many_pixels};
+    return std::unexpected{PictureFault::too_many_pixels};
   return Source{upload, header->find("\nicc-profile-data:") != std::string::npos};
 }
 
@@ -79,28 +81,28 @@ File shrunk_to_fit(const Source& picture, int pixels) {
 }  // namespace
 }  // namespace picture_import
 
-tl::expected<void, PictureFault> check_picture(std::string_view upload) {
+std::expected<void, PictureFault> check_picture(std::string_view upload) {
   if (upload.size() > picture_upload_mib_max * picture_import::mib)
-    return tl::unexpected{PictureFault::too_many_bytes};
+    return std::unexpected{PictureFault::too_many_bytes};
   const bool is_webp =
       upload.size() >= 12 && upload.starts_with("RIFF") && upload.substr(8, 4) == "WEBP";
   if (is_webp || upload.starts_with("\xff\xd8\xff") || upload.starts_with("\x89PNG\r\n\x1a\n"))
     return {};
-  return tl::unexpected{PictureFault::unknown_format};
+  return std::unexpected{PictureFault::unknown_format};
 }
 
-tl::expected<PictureFiles, PictureFault> import_picture(std::string_view upload) {
+std::expected<PictureFiles, PictureFault> import_picture(std::string_view upload) {
   using namespace picture_import;
   const auto source = check_picture(upload).and_then([&] { return examined(upload); });
-  if (!source) return tl::unexpected{source.error()};
+  if (!source) return std::unexpected{source.error()};
   File large = shrunk_to_fit(*source, large_pixels);
-  if (!large) return tl::unexpected{large.error()};
+  if (!large) return std::unexpected{large.error()};
   File small = shrunk_to_fit({*large}, small_pixels);
-  if (!small) return tl::unexpected{small.error()};
+  if (!small) return std::unexpected{small.error()};
   return PictureFiles{*std::move(large), *std::move(small)};
 }
 
-tl::expected<std::string, PictureFault> import_logo(std::string_view upload) {
+std::expected<std::string, PictureFault> import_logo(std::string_view upload) {
   using namespace picture_import;
   return check_picture(upload)
       .and_then([&] { return examined(upload); })

@@ -3,9 +3,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <expected>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 
 #include "actors/market/domain/shows/picture.hpp"
 
@@ -24,11 +24,11 @@ enum class PictureFault : std::uint8_t {
 };
 
 // What can be told from the size and the first bytes alone.
-[[nodiscard]] tl::expected<void, PictureFault> check_picture(std::string_view upload);
+[[nodiscard]] std::expected<void, PictureFault> check_picture(std::string_view upload);
 // Blocks, usually for less than a second.
-[[nodiscard]] tl::expected<PictureFiles, PictureFault> import_picture(std::string_view upload);
+[[nodiscard]] std::expected<PictureFiles, PictureFault> import_picture(std::string_view upload);
 
 // Likewise. The result is a small PNG file that keeps the transparency.
-[[nodiscard]] tl::expected<std::string, PictureFault> import_logo(std::string_view upload);
+[[nodiscard]] std::expected<std::string, PictureFault> import_logo(std::string_view upload);
 
 }  // namespace usher::http

@@ -79,16 +79,16 @@ void place(Area& area, const JsonNode& node) {
 }  // namespace
 }  // namespace pretix_areas
 
-tl::expected<std::vector<PlanArea<double>>, Phrase> areas_in(const JsonNode& area) {
+std::expected<std::vector<PlanArea<double>>, Phrase> areas_in(const JsonNode& area) {
   using namespace pretix_areas;
   const JsonNode& caption = member(area, "text");
   const auto label = read_label(caption.text_of("text"));
   if (!label)
-    return tl::unexpected{phrase("{0} {1}", phrase("the text of a shape"), label.error())};
+    return std::unexpected{phrase("{0} {1}", phrase("the text of a shape"), label.error())};
   const std::string& text = *label;
   const double capacity = number(area, "capacity");
   if (capacity < 0 || capacity > Show::places_max || capacity != std::floor(capacity))
-    return tl::unexpected{
+    return std::unexpected{
         phrase("{0} {1}", phrase("the capacity of an area"),
                phrase("must be a whole number from {0} to {1}", 0, Show::places_max))};
   const Point text_at = point(member(caption, "position"));

@@ -10,6 +10,6 @@ namespace usher::http {
 
 // In the coordinates of its zone. A text that stands apart from the middle of its shape becomes a
 // label of its own. A shape without a size gives nothing. The error has no line number.
-[[nodiscard]] tl::expected<std::vector<PlanArea<double>>, Phrase> areas_in(const JsonNode& area);
+[[nodiscard]] std::expected<std::vector<PlanArea<double>>, Phrase> areas_in(const JsonNode& area);
 
 }  // namespace usher::http

@@ -24,7 +24,7 @@ struct Point {
   double y = 0;
 };
 
-tl::expected<std::optional<Point>, Phrase> position_of(const JsonNode& node) {
+std::expected<std::optional<Point>, Phrase> position_of(const JsonNode& node) {
   const JsonNode* position = node.find("position");
   if (!position || position->kind == JsonNode::Kind::null) return std::nullopt;
   const auto x = read_coordinate(position->text_of("x")),
@@ -35,9 +35,9 @@ tl::expected<std::optional<Point>, Phrase> position_of(const JsonNode& node) {
 }
 
 // Checked before it is stored, so that waiting seats take little memory.
-tl::expected<std::string, Phrase> label_of(const JsonNode& node, std::string_view key,
-                                           const Phrase& subject) {
-  return read_label(node.text_of(key)).map_error([&](const Phrase& cause) {
+std::expected<std::string, Phrase> label_of(const JsonNode& node, std::string_view key,
+                                            const Phrase& subject) {
+  return read_label(node.text_of(key)).transform_error([&](const Phrase& cause) {
     return error_in_line(node.line, phrase("{0} {1}", subject, cause)).value();
   });
 }
@@ -46,7 +46,7 @@ class Reader {
  public:
   explicit Reader(const ImportRules& rules) : is_drawn_(rules.is_drawn), collector_(rules) {}
 
-  tl::expected<bool, Phrase> filter(std::span<const JsonNode> path) {
+  std::expected<bool, Phrase> filter(std::span<const JsonNode> path) {
     constexpr std::string_view lists[] = {"zones", "rows", "seats"};
     const JsonNode& node = path.back();
     if (path.size() > 3 && path[1].key == "zones" && path[3].key == "areas")
@@ -60,13 +60,13 @@ class Reader {
       return error_in_line(node.line, phrase("{0} must be a list of objects", node.key));
     }
     const auto position = position_of(node);
-    if (!position) return tl::unexpected{position.error()};
+    if (!position) return std::unexpected{position.error()};
     const Point origin = position->value_or(Point{});
     ImportStep step;
     if (level == 1) step = end_zone(node, origin);
     if (level == 2) step = end_row(node, origin);
     if (level == 3) step = end_seat(node, *position);
-    if (!step) return tl::unexpected{step.error()};
+    if (!step) return std::unexpected{step.error()};
     return false;
   }
 
@@ -88,7 +88,7 @@ class Reader {
   };
 
   // `path` begins with the list of areas.
-  tl::expected<bool, Phrase> filter_area(std::span<const JsonNode> path) {
+  std::expected<bool, Phrase> filter_area(std::span<const JsonNode> path) {
     constexpr std::size_t depth_max = 5;  // of a polygon's point
     const std::size_t line = path.back().line;
     if (path.size() == 2) {
@@ -108,10 +108,10 @@ class Reader {
   ImportStep end_seat(const JsonNode& seat, std::optional<Point> position) {
     if (++count_ > Show::places_max) return too_many_seats(seat.line);
     auto number = label_of(seat, "seat_number", the_seat_);
-    if (!number) return tl::unexpected{number.error()};
+    if (!number) return std::unexpected{number.error()};
     if (number->empty()) return error_in_line(seat.line, phrase("the seat number is missing"));
     auto category = label_of(seat, "category", the_category_);
-    if (!category) return tl::unexpected{category.error()};
+    if (!category) return std::unexpected{category.error()};
     seats_.push_back({seat.line, rows_.size(), std::move(*number), std::move(*category), position});
     if (!is_drawn_) return {};
     if (!position) return error_in_line(seat.line, phrase("a position needs the numbers x and y"));
@@ -130,7 +130,7 @@ class Reader {
   ImportStep end_row(const JsonNode& row, Point origin) {
     if (seats_.empty() || seats_.back().row != rows_.size()) return {};
     auto number = label_of(row, "row_number", the_row_);
-    if (!number) return tl::unexpected{number.error()};
+    if (!number) return std::unexpected{number.error()};
     rows_.push_back({std::move(*number), origin});
     return {};
   }
@@ -179,7 +179,7 @@ SeatImport import_pretix(const EncodedText& text, const ImportRules& rules) {
   TextCursor cursor{text};
   const auto root = parse_json_tree(cursor, pretix_plan::keys,
                                     std::bind_front(&pretix_plan::Reader::filter, &reader));
-  if (!root) return tl::unexpected{root.error()};
+  if (!root) return std::unexpected{root.error()};
   if (!root->find("zones"))
     return error_in_line(root->line, phrase("a pretix seating plan needs a list of zones"));
   return std::move(reader).finish();

@@ -38,11 +38,11 @@ void make_room_for(const std::vector<SeatIndex>& aisles, PlanDraft& draft) {
 
 }  // namespace
 
-tl::unexpected<Phrase> error_in_line(std::size_t line, const Phrase& cause) {
-  return tl::unexpected{phrase("Line {0}: {1}", line, cause)};
+std::unexpected<Phrase> error_in_line(std::size_t line, const Phrase& cause) {
+  return std::unexpected{phrase("Line {0}: {1}", line, cause)};
 }
 
-tl::unexpected<Phrase> too_many_seats(std::size_t line) {
+std::unexpected<Phrase> too_many_seats(std::size_t line) {
   return error_in_line(line, phrase("a show can have at most {0} seats", Show::places_max));
 }
 
@@ -163,7 +163,7 @@ ImportStep SeatCollector::add(const SeatEntry& entry) {
        (entry.kind == SeatKind::unsold || is_unsold_category(std::string{no_category})));
   const SeatKind kind = has_no_group ? SeatKind::unsold : entry.kind;
   const auto group = has_no_group ? Group{0U} : group_of(entry, *category);
-  if (!group) return tl::unexpected{group.error()};
+  if (!group) return std::unexpected{group.error()};
 
   if (seat_lines_.empty()) {
     draft_.counts_seats = !entry.x;
@@ -204,9 +204,9 @@ ImportStep SeatCollector::add_area(std::size_t line, PlanArea<double> area,
 }
 
 SeatImport SeatCollector::finish() && {
-  if (seat_lines_.empty()) return tl::unexpected<Phrase>{phrase("The file has no seats")};
+  if (seat_lines_.empty()) return std::unexpected<Phrase>{phrase("The file has no seats")};
   if (groups_.empty())
-    return tl::unexpected<Phrase>{phrase("The file has no seats that are for sale")};
+    return std::unexpected<Phrase>{phrase("The file has no seats that are for sale")};
   groups_.front().seats += seats_without_group_;
   seat_lines_.clear();  // the plan can use its memory
   for (const auto& group : groups_) draft_.categories.push_back(group.category);
@@ -222,7 +222,7 @@ SeatImport SeatCollector::finish() && {
   const std::vector<SeatIndex>& aisles = rules_.aisles.is_all ? gaps : rules_.aisles.gaps;
   for (const SeatIndex aisle : aisles)
     if (!std::binary_search(gaps.begin(), gaps.end(), aisle))
-      return tl::unexpected{
+      return std::unexpected{
           phrase("The file has no warning with the ID {0}: preview it again", aisle)};
   for (const SeatIndex gap : gaps)
     if (!std::binary_search(aisles.begin(), aisles.end(), gap) &&

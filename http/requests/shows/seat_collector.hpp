@@ -13,10 +13,10 @@
 
 namespace usher::http {
 
-using ImportStep = tl::expected<void, Phrase>;
+using ImportStep = std::expected<void, Phrase>;
 
-[[nodiscard]] tl::unexpected<Phrase> error_in_line(std::size_t line, const Phrase& cause);
-[[nodiscard]] tl::unexpected<Phrase> too_many_seats(std::size_t line);
+[[nodiscard]] std::unexpected<Phrase> error_in_line(std::size_t line, const Phrase& cause);
+[[nodiscard]] std::unexpected<Phrase> too_many_seats(std::size_t line);
 
 struct SeatEntry {
   std::size_t line = 0;
@@ -46,7 +46,7 @@ class SeatCollector {
 
  private:
   using LabelIn = std::pair<std::uint32_t, std::string>;  // a section or a row; in lower case
-  using Group = tl::expected<std::uint32_t, Phrase>;
+  using Group = std::expected<std::uint32_t, Phrase>;
 
   [[nodiscard]] Group group_of(const SeatEntry& entry, std::string name);
   [[nodiscard]] Group add_group(const SeatEntry& entry, const std::string& name);

@@ -8,8 +8,8 @@
 
 namespace usher::http {
 
-tl::expected<EncodedText, Phrase> decode_seat_file(std::string bytes, std::string charset) {
-  using Error = tl::unexpected<Phrase>;
+std::expected<EncodedText, Phrase> decode_seat_file(std::string bytes, std::string charset) {
+  using Error = std::unexpected<Phrase>;
   if (bytes.starts_with("PK\x03\x04") || bytes.starts_with("\xd0\xcf\x11\xe0"))
     return Error{phrase("This is a workbook or an archive: save the sheet as CSV")};
   if (bytes.starts_with(utf8_bom))

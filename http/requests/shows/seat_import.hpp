@@ -3,10 +3,10 @@
 #pragma once
 
 #include <cstddef>
+#include <expected>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <vector>
 
 #include "actors/market/domain/shows/show.hpp"
@@ -43,17 +43,17 @@ struct ImportedSeats {
 };
 
 // The error names the line and the cause.
-using SeatImport = tl::expected<ImportedSeats, Phrase>;
+using SeatImport = std::expected<ImportedSeats, Phrase>;
 
 // Finds the encoding, by the byte order mark or else by `charset`. If that is empty or UTF-8, a
 // file that is not UTF-8 counts as Windows-1252. The importers convert the text as they read it.
-[[nodiscard]] tl::expected<EncodedText, Phrase> decode_seat_file(std::string bytes,
-                                                                 std::string charset);
+[[nodiscard]] std::expected<EncodedText, Phrase> decode_seat_file(std::string bytes,
+                                                                  std::string charset);
 [[nodiscard]] SeatImport import_csv(const EncodedText& text, const ImportRules& rules);
 [[nodiscard]] SeatImport import_pretix(const EncodedText& text, const ImportRules& rules);
 
 // The columns of the most likely header, even if the file cannot be imported.
-[[nodiscard]] tl::expected<SeatColumns, Phrase> columns_of_csv(const EncodedText& text,
-                                                               const ColumnMapping& mapping);
+[[nodiscard]] std::expected<SeatColumns, Phrase> columns_of_csv(const EncodedText& text,
+                                                                const ColumnMapping& mapping);
 
 }  // namespace usher::http

@@ -297,16 +297,16 @@ Validated<ShowForm> read_form(const JsonValue& body, const Show::State* current,
 }
 
 // The error continues a sentence that begins with the date's number.
-tl::expected<TimeMs, Phrase> read_date(const JsonValue& node, const Show::Details& model,
-                                       TimeMs now) {
+std::expected<TimeMs, Phrase> read_date(const JsonValue& node, const Show::Details& model,
+                                        TimeMs now) {
   auto start = parse_local_time(node.text, model.time_zone);
   if (!start) return start;
   const TimeMs closes_at = model.moved_to(*start).sale_closes_at.value_or(*start);
-  if (*start >= Production::model_start) return tl::unexpected<Phrase>{phrase("is too far ahead")};
+  if (*start >= Production::model_start) return std::unexpected<Phrase>{phrase("is too far ahead")};
   if (closes_at <= now)
-    return tl::unexpected<Phrase>{phrase("is in the past, or too soon to sell")};
+    return std::unexpected<Phrase>{phrase("is in the past, or too soon to sell")};
   if (model.sale_opens_at >= closes_at)
-    return tl::unexpected<Phrase>{phrase("is before the start of the sale")};
+    return std::unexpected<Phrase>{phrase("is before the start of the sale")};
   return start;
 }
 
@@ -333,7 +333,7 @@ Validated<ShowForm> read_copy_form(const JsonValue& body, const Show::State& sou
                                    const ValidationLimits& limits) {
   auto form = read_form(body, &source, limits, FormOf::copy);
   if (!form || std::ranges::is_permutation(form->categories, source.categories)) return form;
-  return tl::unexpected{Complaints{
+  return std::unexpected{Complaints{
       complaint_of(code::invalid_show, phrase("A copy has the same categories. Edit it afterwards"),
                    "categories")}};
 }
@@ -344,13 +344,13 @@ Validated<ShowForm> read_production_form(const JsonValue& body, const Show::Stat
   auto form = read_form(body, model, limits, FormOf::production, 0, zone);
   // A production that is sent back as it was read lists its dates as objects.
   if (form && model && !std::ranges::all_of(body.list_of("dates"), &JsonValue::is_object))
-    return tl::unexpected{Complaints{complaint_of(
+    return std::unexpected{Complaints{complaint_of(
         code::invalid_show,
         phrase("An edit cannot change the dates. Add dates, or edit the show of one date"),
         "dates")}};
   if (!form || model) return form;
   auto dates = read_dates(body, form->details, now);
-  if (!dates) return tl::unexpected{std::move(dates.error())};
+  if (!dates) return std::unexpected{std::move(dates.error())};
   form->dates = *std::move(dates);
   return form;
 }
@@ -359,7 +359,7 @@ Validated<std::vector<TimeMs>> read_dates(const JsonValue& body, const Show::Det
                                           TimeMs now) {
   const auto list = body.list_of("dates");
   if (list.empty() || list.size() > Production::dates_max)
-    return tl::unexpected{Complaints{complaint_of(
+    return std::unexpected{Complaints{complaint_of(
         code::invalid_show,
         phrase("Dates must be a list of 1 to {0} start times", Production::dates_max), "dates")}};
   std::vector<TimeMs> dates;
@@ -367,7 +367,7 @@ Validated<std::vector<TimeMs>> read_dates(const JsonValue& body, const Show::Det
   for (std::size_t i = 0; i < list.size(); ++i) {
     auto start = read_date(list[i], model, now);
     if (start && std::ranges::contains(dates, *start))
-      start = tl::unexpected<Phrase>{phrase("appears twice")};
+      start = std::unexpected<Phrase>{phrase("appears twice")};
     if (start)
       dates.push_back(*start);
     else
@@ -375,7 +375,7 @@ Validated<std::vector<TimeMs>> read_dates(const JsonValue& body, const Show::Det
                                         phrase("Date {0} {1}", i + 1, start.error()),
                                         "dates[" + std::to_string(i) + ']'));
   }
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return dates;
 }
 

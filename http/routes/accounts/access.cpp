@@ -22,7 +22,7 @@ Task<AccountRow> first_account_named(Invocation call, std::vector<Email> names) 
     if (account || !is(account.error(), Rejection::not_found)) co_return account;
   }
   const Refusal unknown{Rejection::not_found, 0, {}};
-  co_return tl::unexpected{unknown};
+  co_return std::unexpected{unknown};
 }
 
 }  // namespace
@@ -48,13 +48,13 @@ RouteTask<AccountRow> own_account(Context& context, const Request& request) {
   for (const AccountKey& key : keys) {
     const auto account = co_await attempt(context.market.accounts.get(key, context.deadline()));
     if (!account && !is(account.error(), Rejection::not_found))
-      co_return tl::unexpected{problem(account.error())};
+      co_return std::unexpected{problem(account.error())};
     if (!account || account->state->user != session.user) continue;
     if (account->state->closed || session.version < account->state->session_version) break;
     AccountRow row{key, account->version, *account->state};
     co_return row;
   }
-  co_return tl::unexpected{not_authorized()};
+  co_return std::unexpected{not_authorized()};
 }
 
 Task<Seen<Account>> update_account(Context& context, AccountRow account, Account::Change change,
@@ -81,7 +81,7 @@ RouteTask<> require_password(Context& context, const Request& request, const Jso
   co_await charge_caller(context, request, Allowance::sign_ins, context.market.now());
   const auto typed = validate_sign_in(as_credentials(body, field).root());
   if (!typed)
-    co_return tl::unexpected{
+    co_return std::unexpected{
         field_error(typed.error().front().code, typed.error().front().phrase, field)};
   co_return co_await refuse_wrong_password(context, request, address_of(account),
                                            account.state.password_hash, *typed, field);
@@ -96,7 +96,7 @@ RouteTask<> require_code(Context& context, const JsonValue& body, AccountRow acc
         code::second_factor_required,
         phrase("Enter the code from your authenticator app, or a recovery code"), "secondFactor");
     asks.status = 403;
-    co_return tl::unexpected{std::move(asks)};
+    co_return std::unexpected{std::move(asks)};
   }
   co_return co_await use_second_factor(context.call_by({}), context.options.second_factor_keys,
                                        account.id, typed);
@@ -109,18 +109,18 @@ RouteTask<> require_credentials(Context& context, const Request& request, const 
     co_await require_password(context, request, body, std::move(field), account);
   } else {
     if (!has_session_of(context, request, account.state))
-      co_return tl::unexpected{not_authorized()};
+      co_return std::unexpected{not_authorized()};
     co_await require_recent_sign_in(context, request, link_sign_in_ms);
   }
   co_return co_await require_code(context, body, std::move(account));
 }
 
-tl::expected<void, Response> require_recent_sign_in(const Context& context, const Request& request,
-                                                    DurationMs age_ms_max) {
+std::expected<void, Response> require_recent_sign_in(const Context& context, const Request& request,
+                                                     DurationMs age_ms_max) {
   const auto issued_s = context.claimed_session(request).value_or(Session{}).issued_s;
   // The token has whole seconds.
   if (issued_s && context.market.now() < (*issued_s + 1) * 1'000 + age_ms_max) return {};
-  return tl::unexpected{
+  return std::unexpected{
       error_response(403, code::recent_sign_in_required, phrase("Sign in again to do this"))};
 }
 

@@ -33,9 +33,9 @@ RouteTask<> require_code(Context& context, const JsonValue& body, AccountRow acc
 RouteTask<> require_credentials(Context& context, const Request& request, const JsonValue& body,
                                 std::string field, AccountRow account);
 // 403 unless the request's session began within `age_ms_max`.
-[[nodiscard]] tl::expected<void, Response> require_recent_sign_in(const Context& context,
-                                                                  const Request& request,
-                                                                  DurationMs age_ms_max);
+[[nodiscard]] std::expected<void, Response> require_recent_sign_in(const Context& context,
+                                                                   const Request& request,
+                                                                   DurationMs age_ms_max);
 // Whether the request has a live session of this account.
 [[nodiscard]] bool has_session_of(const Context& context, const Request& request,
                                   const Account::State& account);

@@ -46,9 +46,9 @@ Reply request_change(Context& context, const Request& request, const JsonValue& 
                      const AccountRow& account) {
   const auto email = co_await read_email(body);
   if (!context.options.sends_mail()) co_return mail_is_off();
-  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
+  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().error());
   if (!account.state.can_change_address())
-    co_return problem(rejected_as(Rejection::address_not_changeable).value());
+    co_return problem(rejected_as(Rejection::address_not_changeable).error());
   co_await require_credentials(context, request, body, "password", account);
   if (const auto wait_s = context.allowances[Allowance::buyers_mails].refuse(
           account.state.user.text, context.steady_now()))

@@ -45,7 +45,7 @@ Reply request_link(Context& context, const Request& request, const JsonValue& bo
   if (!can_name_account(email))
     co_return field_error(code::invalid_email, phrase("Email must be valid"), "email");
   if (!context.options.sends_mail()) co_return mail_is_off();
-  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
+  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().error());
   const auto claimed = co_await attempt_of(context, request);
   const Mail::Command queue = Mail::Queue{link_mail(context, request), email};
   co_await context.market.outbox.ask(MailId{claimed.id}, queue, context.ask_options());
@@ -62,8 +62,8 @@ RouteTask<> use_up(Context& context, const Request& request, const AccountLink& 
       context.deadline()};
   const auto used = co_await attempt(claim(context.market, once, drawn.bytes()));
   if (used) co_return {};
-  co_return tl::unexpected{is(used.error(), Rejection::key_reused) ? link_is_invalid()
-                                                                   : problem(used.error())};
+  co_return std::unexpected{is(used.error(), Rejection::key_reused) ? link_is_invalid()
+                                                                    : problem(used.error())};
 }
 
 RouteTask<AccountRow> open_passwordless(Context& context, const Request& request,
@@ -87,9 +87,9 @@ RouteTask<bool> takes_account_over(Context& context, const Request& request, con
       field && field->is_boolean() && field->text == "true")
     co_return true;
   if (!body.find("password"))
-    co_return tl::unexpected{error_response(409, code::account_has_password,
-                                            phrase("This address has an account with a password. "
-                                                   "Enter the password, or have it removed"))};
+    co_return std::unexpected{error_response(409, code::account_has_password,
+                                             phrase("This address has an account with a password. "
+                                                    "Enter the password, or have it removed"))};
   co_await require_password(context, request, body, "password", std::move(account));
   co_return false;
 }

@@ -45,7 +45,7 @@ Reply list(Context& context, const Request&) {
 // Anybody can sign up with another person's address, so the address must be proved.
 Reply add(Context& context, const Request& request, const JsonValue& body) {
   const auto email = co_await read_email(body);
-  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
+  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().error());
   const auto account = co_await attempt(account_by_address(context, email));
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
   if (!account || !account->state.is_active() ||
@@ -64,7 +64,7 @@ Reply add(Context& context, const Request& request, const JsonValue& body) {
 
 // DELETE /api/admin/operators/:id {reason}  ->  204 | 400 | 401 | 403 | 404 | 503
 Reply remove(Context& context, const Request& request) {
-  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
+  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().error());
   const UserId user{std::string{request.path_param("id")}};
   if (!OrderId::parse(user.text)) co_return not_found();
   if (user.text == request.verified_as)  // so the last one stays
@@ -81,7 +81,7 @@ Reply remove(Context& context, const Request& request) {
 
 RouteTask<> admit_operator(Context& context, const Request& request) {
   if (request.headers.joined(role_header) != "operator")
-    co_return tl::unexpected{
+    co_return std::unexpected{
         error_response(400, code::invalid_parameter, phrase("Usher-Role must be \"operator\""))};
   const auto account = co_await own_account(context, request);
   co_await require_operator(context.call_by({}), account.state);
@@ -99,8 +99,8 @@ RouteTask<AccountRow> follow_operator_link(Context& context, const Request& requ
   const auto added =
       co_await attempt(add_operator(context.call_by({}), user, link == OperatorLink::first));
   if (!added)
-    co_return tl::unexpected{is(added.error(), Rejection::already_exists) ? link_is_invalid()
-                                                                          : problem(added.error())};
+    co_return std::unexpected{
+        is(added.error(), Rejection::already_exists) ? link_is_invalid() : problem(added.error())};
   if (!was_listed && link != OperatorLink::first)
     co_await operator_routes::tell_operators(context, MailKind::operator_added, user);
   if (link != OperatorLink::recovery || !account.state.second_factor) co_return account;

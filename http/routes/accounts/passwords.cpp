@@ -23,14 +23,14 @@ namespace {
 RouteTask<AccountRow> linked_account(Context& context, const JsonValue& body, MailKind purpose) {
   const auto link = read_link_token(context.options.auth.key, purpose,
                                     body.as_text("token").value_or(""), context.market.now());
-  if (!link) co_return tl::unexpected{link_is_invalid()};
+  if (!link) co_return std::unexpected{link_is_invalid()};
   auto account = co_await attempt(account_by_id(context, link->user));
   if (!account && !is(account.error(), Rejection::not_found))
-    co_return tl::unexpected{problem(account.error())};
+    co_return std::unexpected{problem(account.error())};
   if (!account || account->state.closed ||
       (purpose == MailKind::reset_password && *link != link_for(account->state)))
-    co_return tl::unexpected{link_is_invalid()};
-  if (account->state.blocked) co_return tl::unexpected{account_blocked()};
+    co_return std::unexpected{link_is_invalid()};
+  if (account->state.blocked) co_return std::unexpected{account_blocked()};
   co_return *std::move(account);
 }
 
@@ -42,8 +42,8 @@ RouteTask<AccountRow> set_password(Context& context, const Request& request, std
   const auto updated =
       co_await attempt(update_account(context, account, Account::Change::set_password, hash));
   if (!updated && std::holds_alternative<Rejection>(updated.error().why))
-    co_return tl::unexpected{overtaken};
-  if (!updated) co_return tl::unexpected{problem(updated.error())};
+    co_return std::unexpected{overtaken};
+  if (!updated) co_return std::unexpected{problem(updated.error())};
   context.sign_in_guard->succeeded(address_of(account).text, request.client);
   // Whoever knew the old password may have invited somebody. The owners have had a mail about that.
   co_await attempt(
@@ -82,7 +82,7 @@ Reply offers_reset(Context& context, const Request&) {
 Reply request_reset(Context& context, const Request&, const JsonValue& body) {
   if (!context.options.sends_mail()) co_return mail_is_off();
   if (!all_nodes_read_customer_records())
-    co_return problem(failed_with(Failure::unavailable).value());
+    co_return problem(failed_with(Failure::unavailable).error());
   const std::string address{trimmed(body.as_text("email").value_or(""))};
   if (!is_email(address))
     co_return field_error(code::invalid_email, phrase("Email must be valid"), "email");
@@ -133,7 +133,7 @@ Reply sign_in_again(Context& context, const Request& request, const JsonValue& b
   const auto checked =
       co_await attempt(require_password(context, request, body, "password", account));
   if (!checked && checked.error().status == 400)
-    co_return problem(rejected_as(Rejection::key_reused).value());
+    co_return problem(rejected_as(Rejection::key_reused).error());
   if (!checked) co_return checked.error();
   co_await require_code(context, body, account);
   co_return begin_session(context, 200, account.state);

@@ -26,9 +26,9 @@ constexpr DurationMs enrolment_ms = 3'600'000;
 // No link gets around a second factor, so a stranger must not put one on somebody else's address.
 RouteTask<AccountRow> enrolling_account(Context& context, const Request& request) {
   auto account = co_await own_account(context, request);
-  if (!all_nodes_read_release_0_5()) co_return tl::unexpected{problem(awaits_upgrade().value())};
+  if (!all_nodes_read_release_0_5()) co_return std::unexpected{problem(awaits_upgrade().error())};
   if (context.options.sends_mail() && !account.state.is_proved)
-    co_return tl::unexpected{address_is_unproved()};
+    co_return std::unexpected{address_is_unproved()};
   co_return account;
 }
 
@@ -40,7 +40,7 @@ RouteTask<Seen<Account>> set_factor(Context& context, AccountRow account,
       context, account.state.user,
       context.market.accounts.ask(account.id, set, context.ask_options())));
   if (changed) co_return *changed;
-  co_return tl::unexpected{
+  co_return std::unexpected{
       is(changed.error(), Rejection::stale_version) ? not_authorized() : problem(changed.error())};
 }
 
@@ -110,7 +110,7 @@ Reply remove(Context& context, const Request& request, const JsonValue& body,
 
 // DELETE /api/admin/accounts/:id/second-factor {reason}  ->  204 | 400 | 401 | 404 | 503
 Reply remove_as_operator(Context& context, const Request& request) {
-  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
+  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().error());
   const UserId user{std::string{request.path_param("id")}};
   const auto account = co_await account_by_id(context, user);
   if (account.state.closed) co_return not_found();

@@ -87,7 +87,7 @@ RouteTask<std::optional<Account::State>> known_account(Context& context, std::ve
   for (const auto& name : names) {
     const auto known = co_await attempt(account_named(context, name));
     if (known) co_return std::optional{known->state};
-    if (!is(known.error(), Rejection::not_found)) co_return tl::unexpected{problem(known.error())};
+    if (!is(known.error(), Rejection::not_found)) co_return std::unexpected{problem(known.error())};
   }
   co_return std::optional<Account::State>{};
 }
@@ -105,7 +105,7 @@ Reply sign_up_again(Context& context, const Request& request, Credentials creden
   if (tried->pause_s) co_return too_many_requests(*tried->pause_s);
   if (!verified) co_return problem(Refusal{rejections::key_reused, 0, {}});
   // No repeat comes late enough to meet a second factor, so this is no way to enter its code.
-  if (account.second_factor) co_return problem(rejected_as(Rejection::email_in_use).value());
+  if (account.second_factor) co_return problem(rejected_as(Rejection::email_in_use).error());
   co_return begin_session(context, 201, account);
 }
 
@@ -168,7 +168,7 @@ RouteTask<Email> sign_in_name(Context& context, const Credentials& credentials) 
   const auto former = co_await attempt(account_named(context, credentials.former_account));
   if (former) co_return credentials.former_account;
   if (is(former.error(), Rejection::not_found)) co_return credentials.account;
-  co_return tl::unexpected{problem(former.error())};
+  co_return std::unexpected{problem(former.error())};
 }
 
 // Staff share a network with their visitors, so an account that has signed in from there has an
@@ -265,17 +265,17 @@ RouteTask<> refuse_wrong_password(Context& context, const Request& request, Emai
                                   std::string hash, Credentials typed, std::string field) {
   const auto tried = std::make_shared<SignInTry>(
       SignInTry{context.sign_in_guard, name.text, request.client, context.services.steady_now_ms});
-  if (!tried->may_go_on()) co_return tl::unexpected{too_many_requests(*tried->pause_s)};
+  if (!tried->may_go_on()) co_return std::unexpected{too_many_requests(*tried->pause_s)};
   const auto passwords = passwords_of(typed);
   for (const auto& password : passwords) {
     const auto verified = co_await verify_password(context.market, tried, password, hash);
-    if (tried->pause_s) co_return tl::unexpected{too_many_requests(*tried->pause_s)};
+    if (tried->pause_s) co_return std::unexpected{too_many_requests(*tried->pause_s)};
     if (verified) co_return {};
   }
   Complaints complaints;
   complaints.push_back(
       complaint_of(code::invalid_credentials, phrase("The password is wrong"), std::move(field)));
-  co_return tl::unexpected{problem(std::move(complaints))};
+  co_return std::unexpected{problem(std::move(complaints))};
 }
 
 void add_user_routes(Routes& routes) {

@@ -40,7 +40,7 @@ Task<Seen<TicketKeys>> signing_keys(Context& context) {
 RouteTask<Seen<Account>> account_named_in(Context& context, const JsonValue& body) {
   const std::string email = body.as_text("email").value_or("");
   Complaints complaints{complaint_of(code::invalid_email, phrase("Email must be valid"), "email")};
-  if (!is_email(email)) co_return tl::unexpected{problem(complaints)};
+  if (!is_email(email)) co_return std::unexpected{problem(complaints)};
   // In the order that sign-in tries them.
   const std::array<Email, 2> names{former_account_name(email), account_name(email)};
   for (const Email& name : names) {
@@ -49,11 +49,11 @@ RouteTask<Seen<Account>> account_named_in(Context& context, const JsonValue& bod
       co_return Seen<Account>{account->version,
                               std::make_shared<const Account::State>(account->state)};
     if (!account && !is(account.error(), Rejection::not_found))
-      co_return tl::unexpected{problem(account.error())};
+      co_return std::unexpected{problem(account.error())};
   }
   complaints[0] =
       complaint_of(code::unknown_account, phrase("No account has this email address"), "email");
-  co_return tl::unexpected{problem(complaints)};
+  co_return std::unexpected{problem(complaints)};
 }
 
 RouteTask<> outlast_admission_caches() { return pause_for(AdmissionService::lag_ms_max); }
@@ -63,13 +63,14 @@ Response invalid_admission_field(std::string field, const Phrase& rule) {
   return field_error(code::invalid_parameter, std::move(message), std::move(field));
 }
 
-tl::expected<std::string, Response> door_label_in(const JsonValue& body, const std::string& field) {
+std::expected<std::string, Response> door_label_in(const JsonValue& body,
+                                                   const std::string& field) {
   constexpr std::size_t label_length_max = 60;
   const auto text = body.as_text(field);
   if (text && count_code_points(*text) <= label_length_max &&
       (text->empty() || !fault_of_line(*text)))
     return *text;
-  return tl::unexpected{invalid_admission_field(
+  return std::unexpected{invalid_admission_field(
       field, phrase("one line of at most {0} characters", label_length_max))};
 }
 

@@ -28,19 +28,19 @@ RouteTask<> outlast_admission_caches();
 
 [[nodiscard]] Response invalid_admission_field(std::string field, const Phrase& rule);
 // A name for a link or a device; empty if the field is absent.
-[[nodiscard]] tl::expected<std::string, Response> door_label_in(const JsonValue& body,
-                                                                const std::string& field);
+[[nodiscard]] std::expected<std::string, Response> door_label_in(const JsonValue& body,
+                                                                 const std::string& field);
 
 template <class AnId>
-tl::expected<std::optional<AnId>, Response> optional_id(std::optional<std::string_view> text,
-                                                        const std::string& field) {
+std::expected<std::optional<AnId>, Response> optional_id(std::optional<std::string_view> text,
+                                                         const std::string& field) {
   if (!text) return std::optional<AnId>{};
   if (const auto id = AnId::parse(*text)) return id;
-  return tl::unexpected{invalid_admission_field(field, phrase("24 hexadecimal digits"))};
+  return std::unexpected{invalid_admission_field(field, phrase("24 hexadecimal digits"))};
 }
 template <class AnId>
-tl::expected<std::optional<AnId>, Response> optional_id(const JsonValue& body,
-                                                        const std::string& field) {
+std::expected<std::optional<AnId>, Response> optional_id(const JsonValue& body,
+                                                         const std::string& field) {
   const auto found = body.find(field);
   if (!found || found->is_null()) return std::optional<AnId>{};
   return optional_id<AnId>(found->text, field);

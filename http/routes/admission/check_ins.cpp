@@ -42,8 +42,8 @@ RouteTask<StaffLink> link_of(Context& context, const Request& request) {
   if (door_staff_in(token)) {
     auto link = co_await attempt(context.market.admission.staff_link(token, context.deadline()));
     if (link) co_return *std::move(link);
-    if (!is(link.error(), Rejection::not_found)) co_return tl::unexpected{problem(link.error())};
-    co_return tl::unexpected{
+    if (!is(link.error(), Rejection::not_found)) co_return std::unexpected{problem(link.error())};
+    co_return std::unexpected{
         error_response(401, phrase("This staff link is revoked or incomplete"))};
   }
   const auto seller = co_await seller_for(context, request, Action::admit);
@@ -69,41 +69,41 @@ struct Attempt {
   }
 };
 
-tl::expected<Ticket::Scan, Response> scan_in(Context& context, const JsonValue& body) {
+std::expected<Ticket::Scan, Response> scan_in(Context& context, const JsonValue& body) {
   const auto id = optional_id<ScanId>(body, "scanId");
-  if (!id) return tl::unexpected{id.error()};
+  if (!id) return std::unexpected{id.error()};
   auto device = door_label_in(body, "device");
-  if (!device) return tl::unexpected{device.error()};
+  if (!device) return std::unexpected{device.error()};
   // An age instead of a time, because a scanner's clock may be wrong.
   DurationMs age = 0;
   if (const auto field = body.find("ageMs")) {
     const char* end = field->text.data() + field->text.size();
     const auto read = std::from_chars(field->text.data(), end, age);
     if (read.ec != std::errc{} || read.ptr != end || age < 0)
-      return tl::unexpected{invalid_admission_field("ageMs", phrase("a whole number, 0 or more"))};
+      return std::unexpected{invalid_admission_field("ageMs", phrase("a whole number, 0 or more"))};
   }
   return Ticket::Scan{*id ? **id : ScanId{context.market.ids.new_ticket_id().bytes()},
                       context.market.now() - std::min(age, scan_age_ms_max), *std::move(device)};
 }
 
-tl::expected<Attempt, Response> attempt_in(Context& context, const JsonValue& body,
-                                           const StaffLink& link) {
+std::expected<Attempt, Response> attempt_in(Context& context, const JsonValue& body,
+                                            const StaffLink& link) {
   auto scan = scan_in(context, body);
-  if (!scan) return tl::unexpected{scan.error()};
+  if (!scan) return std::unexpected{scan.error()};
   if (scan->device.empty()) scan->device = link.label;
   const auto show = optional_id<ShowId>(body, "showId");
-  if (!show) return tl::unexpected{show.error()};
+  if (!show) return std::unexpected{show.error()};
   Ticket::Staff staff{link.staff.seller, link.staff.show ? link.staff.show : *show};
   const auto ticket = optional_id<TicketId>(body, "ticketId");
-  if (!ticket) return tl::unexpected{ticket.error()};
+  if (!ticket) return std::unexpected{ticket.error()};
   if (*ticket && !body.find("code")) {
     const auto code_id = optional_id<CodeId>(body, "codeId");
-    if (!code_id) return tl::unexpected{code_id.error()};
+    if (!code_id) return std::unexpected{code_id.error()};
     return Attempt{**ticket, std::nullopt, *code_id, std::move(staff), *std::move(scan)};
   }
   const auto scanned = TicketCode::parse(body.as_text("code").value_or(""));
   if (!scanned)
-    return tl::unexpected{field_error(
+    return std::unexpected{field_error(
         code::code_malformed, phrase("This is not a ticket code, or it is incomplete"), "code")};
   return Attempt{scanned->ticket, scanned, scanned->id, std::move(staff), *std::move(scan)};
 }
@@ -113,7 +113,7 @@ RouteTask<std::optional<ShowSummary>> show_if_any(Context& context, ShowId id) {
   auto show = co_await attempt(cached_show_summary(context.call_by({}), id));
   if (show) co_return std::optional{*std::move(show)};
   if (is(show.error(), Rejection::not_found)) co_return std::nullopt;
-  co_return tl::unexpected{problem(show.error())};
+  co_return std::unexpected{problem(show.error())};
 }
 
 RouteTask<Attempt> read_attempt(Context& context, const Request& request) {
@@ -129,15 +129,16 @@ RouteTask<Attempt> read_attempt(Context& context, const Request& request) {
 
 RouteTask<> refuse_signature(const TicketCode& scanned, const SigningKey* key) {
   if (!key)
-    co_return tl::unexpected{
+    co_return std::unexpected{
         error_response(400, code::code_foreign, phrase("This shop did not issue this code"))};
   if (!scanned.is_signed_by(*key))
-    co_return tl::unexpected{
+    co_return std::unexpected{
         error_response(400, code::code_forged, phrase("The code's signature is not valid"))};
   if (key->revoked)
-    co_return tl::unexpected{error_response(410, code::code_key_revoked,
-                                            phrase("The code's signing key was revoked. The holder "
-                                                   "gets a new code by opening the ticket again"))};
+    co_return std::unexpected{
+        error_response(410, code::code_key_revoked,
+                       phrase("The code's signing key was revoked. The holder "
+                              "gets a new code by opening the ticket again"))};
   co_return {};
 }
 
@@ -173,7 +174,7 @@ Reply verdict(Context& context, const Request& request, const Attempt& asked,
   std::vector<TicketRow> shown(1, {asked.ticket, 0, ticket});
   if (details) shown.insert(shown.end(), details->others.begin(), details->others.end());
   const auto tests = co_await attempt(test_sales_of(context.call_by({}), shown));
-  if (!keys || !tests) co_return problem(failed_with(Failure::unknown).value());
+  if (!keys || !tests) co_return problem(failed_with(Failure::unknown).error());
   std::vector<std::optional<ShowId>> wanted(1, ticket.listing.show);
   const Occasions shows = co_await read_occasions(context, std::move(wanted));
   auto body = json_of([&](JsonWriter& json) {
@@ -232,7 +233,7 @@ Reply outside_its_time(Context& context, const Attempt& asked) {
 Reply at_wrong_door(Context& context, TicketId id, UserId seller, bool is_overridable) {
   const auto show =
       co_await attempt(show_summary_for(context.call_by(seller), Action::admit, show_of(id)));
-  if (!show) co_return problem(rejected_as(Rejection::wrong_door).value());
+  if (!show) co_return problem(rejected_as(Rejection::wrong_door).error());
   const Occasion& right = show->occasion;
   const Phrase message = phrase("The ticket is for another show: {0}, {1}{2}", right.title,
                                 time_phrase(right.starts_at, right.time_zone),
@@ -320,7 +321,7 @@ Reply list_for(Context& context, const Ticket::Staff& staff, std::vector<TicketR
 
 // Without `show`, the list is that of the seller's standalone tickets.
 RouteTask<> refuse_other_door(Context& context, const StaffLink& link, std::optional<ShowId> show) {
-  if (link.staff.show && link.staff.show != show) co_return tl::unexpected{not_authorized()};
+  if (link.staff.show && link.staff.show != show) co_return std::unexpected{not_authorized()};
   if (show && !link.staff.show)
     co_await show_summary_for(context.call_by(link.staff.seller), Action::admit, *show);
   co_return {};

@@ -106,7 +106,7 @@ RouteTask<Holding> holding_of(Context& context, const Request& request) {
   const auto pass = co_await context.market.admission.pass_of(id, session.user, context.deadline());
   if (pass.status == Pass::Status::unconfirmed && request.method != "GET" &&
       request.method != "HEAD")
-    co_return tl::unexpected{problem(rejected_as(Rejection::address_unconfirmed).value())};
+    co_return std::unexpected{problem(rejected_as(Rejection::address_unconfirmed).error())};
   Holding holding{body, {session.user, pass.order}, pass};
   co_return holding;
 }

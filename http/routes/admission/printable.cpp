@@ -51,7 +51,8 @@ Task<Pages> pages_for(Invocation call, OrderId id, Currency currency, Language l
     if (part.kind != BasketPart::Kind::order) continue;
     const auto paid = co_await call.market.orders.get(part.order, call.deadline());
     const auto pages = co_await attempt(own_pages(call, part.order, paid, currency, language));
-    if (!pages && !is(pages.error(), Rejection::not_owner)) co_return tl::unexpected{pages.error()};
+    if (!pages && !is(pages.error(), Rejection::not_owner))
+      co_return std::unexpected{pages.error()};
     if (pages) all.insert(all.end(), pages->begin(), pages->end());
     if (all.size() > mailed_basket_tickets_max)
       co_return rejected_as(

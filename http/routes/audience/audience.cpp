@@ -46,7 +46,7 @@ RouteTask<Draft> draft_in(Context& context, const Request& request) {
   const auto show = co_await own_show(context, request, Action::manage_show);
   const auto message = co_await read_message(body);
   if (!context.options.sends_mail())
-    co_return tl::unexpected{
+    co_return std::unexpected{
         error_response(400, code::invalid_message, phrase("This shop sends no mail"))};
   co_return Draft{show, message};
 }

@@ -46,7 +46,7 @@ Reply post_sale(Context& context, const Request& request, const JsonValue& body,
                                    /*is_at_counter=*/true);
   auto counter = co_await read_counter_sale(body);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
-  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
+  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().error());
   const ShowId id = wanted.show_id();
   const Invocation call = context.call_by(caller);
   const auto show = co_await show_summary_for(call, Action::sell_at_counter, id);

@@ -47,12 +47,12 @@ Reply replay_gift(Context& context, const Request& request, const Session&) {
 }
 
 // The token is in a body, which keeps it out of access logs.
-tl::expected<GiftId, Response> gift_in(const Context& context, const Request& request) {
+std::expected<GiftId, Response> gift_in(const Context& context, const Request& request) {
   const auto body = json_body(context, request);
-  if (!body) return tl::unexpected{problem(body.error())};
+  if (!body) return std::unexpected{problem(body.error())};
   const auto link = read_signed_id(context.options.auth.key, TokenKind::gift,
                                    body->as_text("token").value_or(""));
-  if (!link) return tl::unexpected{link_is_invalid()};
+  if (!link) return std::unexpected{link_is_invalid()};
   return GiftId{link->id.bytes()};
 }
 

@@ -59,7 +59,7 @@ Reply post_guest_order(Context& context, const Request& request, const JsonValue
   const auto placed = co_await place_as(context, request, body, session.user, std::move(checkout));
   // A repeat gets the first link, even if that has been revoked.
   const auto token = co_await attempt(guest_token(context.call_by({}), {placed.id, 0}));
-  if (!token) co_return problem(failed_with(Failure::unknown).value());
+  if (!token) co_return problem(failed_with(Failure::unknown).error());
   auto response = private_json(201, json_of([&](JsonWriter& json) {
                                  json.begin_object().field("orderId", placed.id.hex());
                                  json.field("token", *token).end_object();

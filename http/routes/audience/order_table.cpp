@@ -60,7 +60,7 @@ Validated<OrderFilter> read_filter(const Request& request, const UserId& seller,
   filter.from = from.value_or(filter.from);
   filter.until = until.value_or(filter.until);
   require(filter.from < filter.until, "to", phrase("The last day must not be before the first"));
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return filter;
 }
 
@@ -140,7 +140,7 @@ RouteTask<std::vector<TicketRow>> tickets_sold_by(Context& context, const SaleAc
   for (const LineItem& item : items) {
     const auto read = co_await attempt(context.market.tickets.get(item.ticket, context.deadline()));
     if (!read && !is(read.error(), Rejection::not_found))
-      co_return tl::unexpected{problem(read.error())};
+      co_return std::unexpected{problem(read.error())};
     if (read && read->state->valid_code() && read->state->sale()->order == sale.id)
       rows.push_back({item.ticket, read->version, *read->state});
   }

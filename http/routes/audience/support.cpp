@@ -23,7 +23,7 @@ RouteTask<> refuse_mail(Context& context, const SaleAccess& sale) {
                                                  sale.order.state->buyer.text, context.steady_now())
                                            : context.allowances[Allowance::guest_addresses].refuse(
                                                  sale.seller.text, context.steady_now());
-  if (wait_s) co_return tl::unexpected{too_many_requests(*wait_s)};
+  if (wait_s) co_return std::unexpected{too_many_requests(*wait_s)};
   co_return {};
 }
 
@@ -75,7 +75,7 @@ Reply post_address(Context& context, const Request& request, const JsonValue& bo
   const auto& guest = order.state->guest;
   if (!guest || !sale.viewer.is_buyer) co_return private_json(200, "{}");
   const auto token = co_await attempt(guest_token(context.call_by({}), {sale.id, guest->link_at}));
-  if (!token) co_return problem(failed_with(Failure::unknown).value());
+  if (!token) co_return problem(failed_with(Failure::unknown).error());
   co_return private_json(200, json_of([&](JsonWriter& json) {
                            json.begin_object().field("token", *token).end_object();
                          }));

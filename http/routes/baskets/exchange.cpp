@@ -13,7 +13,7 @@ Task<NamedOrder> named_order(Invocation call, OrderWithToken order) {
   NamedOrder named{order.id};
   if (order.token.empty()) co_return named;
   const auto link = co_await attempt(read_guest_token(call, order.token));
-  if (!link && !is(link.error(), Rejection::not_owner)) co_return tl::unexpected{link.error()};
+  if (!link && !is(link.error(), Rejection::not_owner)) co_return std::unexpected{link.error()};
   if (link && link->id == order.id) named.link_at = link->epoch;
   co_return named;
 }
@@ -24,7 +24,7 @@ RouteTask<std::optional<Contact>> add_exchange(Context& context, const JsonValue
   const auto form = co_await read_exchange(body);
   if (!form) co_return std::nullopt;
   if (by_staff && !checkout.wanted.additions.basket_terms)
-    co_return tl::unexpected{
+    co_return std::unexpected{
         field_error(code::invalid_order, phrase("An exchange is paid by a basket"), "payment")};
   const Invocation call = context.call_by(std::move(caller));
   const auto old = co_await named_order(call, form->order);

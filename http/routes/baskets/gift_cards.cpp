@@ -158,7 +158,7 @@ RouteTask<OrderRow> typed_card(Context& context, const Request& request, std::st
   const auto guesser =
       co_await charge_caller(context, request, Allowance::gift_card_guesses, context.steady_now());
   if (found || !is(found.error(), Rejection::unknown_gift_card)) guesses.give_back(guesser);
-  if (!found) co_return tl::unexpected{problem(at_field(found.error(), field).value())};
+  if (!found) co_return std::unexpected{problem(at_field(found.error(), field).error())};
   co_return *std::move(found);
 }
 

@@ -29,7 +29,7 @@ RouteTask<Shopper> shopper_of(Context& context, const JsonValue& body, Principal
     shopper.contact = co_await read_contact(body);
     co_await refuse_address(context, seller, shopper.contact);
   } else if (!caller.user) {
-    co_return tl::unexpected{not_authorized()};
+    co_return std::unexpected{not_authorized()};
   } else if (is_visitor(*caller.user)) {
     shopper.contact = co_await read_guest(body);
   } else {
@@ -44,7 +44,7 @@ RouteTask<Shopper> shopper_of(Context& context, const JsonValue& body, Principal
 RouteTask<std::string> token_for(Context& context, const Shopper& shopper, OrderId order) {
   if (shopper.is_staff || shopper.account) co_return std::string{};
   const auto token = co_await attempt(guest_token(context.call_by({}), {order, 0}));
-  if (!token) co_return tl::unexpected{problem(failed_with(Failure::unknown).value())};
+  if (!token) co_return std::unexpected{problem(failed_with(Failure::unknown).error())};
   co_return *token;
 }
 

@@ -69,14 +69,14 @@ RouteTask<> refuse_scope(Context& context, UserId seller, const Voucher::Terms& 
   if (!terms.show && !terms.production) co_return {};
   const auto show = co_await attempt(scope_of_code(context.call_by({}), terms));
   if (!show && !is(show.error(), Rejection::not_found))
-    co_return tl::unexpected{problem(show.error())};
+    co_return std::unexpected{problem(show.error())};
   if (!show || show->state->seller != seller)
-    co_return tl::unexpected{field_error(code::invalid_code,
-                                         phrase("You have no such show or production"),
-                                         terms.show ? "showId" : "productionId")};
+    co_return std::unexpected{field_error(code::invalid_code,
+                                          phrase("You have no such show or production"),
+                                          terms.show ? "showId" : "productionId")};
   for (const std::string& name : terms.categories)
     if (!show->state->category_once_named(name))
-      co_return tl::unexpected{field_error(
+      co_return std::unexpected{field_error(
           code::invalid_code, phrase("There is no category \"{0}\"", name), "categories")};
   co_return {};
 }
@@ -120,8 +120,8 @@ RouteTask<VoucherRow> own_code(Context& context, const Request& request) {
   const auto caller = co_await user_or_key(context, request);
   const auto id = co_await path_id<VoucherId>(context, request);
   const auto voucher = co_await attempt(context.market.vouchers.get(id, context.deadline()));
-  if (!voucher && is(voucher.error(), Rejection::not_found)) co_return tl::unexpected{not_found()};
-  if (!voucher) co_return tl::unexpected{problem(voucher.error())};
+  if (!voucher && is(voucher.error(), Rejection::not_found)) co_return std::unexpected{not_found()};
+  if (!voucher) co_return std::unexpected{problem(voucher.error())};
   co_await refuse_unless_allowed(context, caller, Action::manage_show, voucher->state->seller,
                                  /*is_public=*/false);
   co_return VoucherRow{id, voucher->version, *voucher->state};

@@ -36,14 +36,14 @@ struct Action {
 };
 
 // The reason may also be in the query, because some clients cannot send a body with DELETE.
-tl::expected<Action, Response> read_action(const Context& context, const Request& request) {
-  if (!is_operator(context.options.auth, request)) return tl::unexpected{not_authorized()};
+std::expected<Action, Response> read_action(const Context& context, const Request& request) {
+  if (!is_operator(context.options.auth, request)) return std::unexpected{not_authorized()};
   auto body = json_body(context, request);
-  if (!body) return tl::unexpected{problem(body.error())};
+  if (!body) return std::unexpected{problem(body.error())};
   std::string given = body->as_text("reason").value_or("");
   if (given.empty()) given = request.query_param("reason").value_or("");
   auto reason = read_reason(given);
-  if (!reason) return tl::unexpected{problem(Complaints{reason.error()})};
+  if (!reason) return std::unexpected{problem(Complaints{reason.error()})};
   return Action{*body, *std::move(reason)};
 }
 
@@ -134,13 +134,13 @@ Reply set_blocked(bool blocked, Context& context, const Request& request, const 
     followed = (co_await attempt(stop_everything(context, target))).has_value();
   else
     followed = (co_await attempt(resume_listings(call, target))).has_value();
-  if (!followed) co_return problem(failed_with(Failure::unknown).value());  // a repeat finishes it
+  if (!followed) co_return problem(failed_with(Failure::unknown).error());  // a repeat finishes it
   co_return account_response(*updated.state);
 }
 
 // POST /api/admin/accounts/:id/close {reason}  ->  200 | 400 | 401 | 404 | 409
 Reply close(Context& context, const Request& request, const Action& action) {
-  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
+  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().error());
   const UserId user{std::string{request.path_param("id")}};
   const auto account = co_await account_by_id(context, user);
   if (account.state.closed) co_return account_response(account.state);
@@ -244,7 +244,7 @@ RouteTask<> refuse_unless_audited(Context& context, const Request& request, Audi
                                   std::string target) {
   const auto given = co_await moderation_routes::read_action(context, request);
   if (action >= AuditAction::take_down_show && !all_nodes_read_release_0_4())
-    co_return tl::unexpected{problem(awaits_upgrade().value())};
+    co_return std::unexpected{problem(awaits_upgrade().error())};
   co_await record_audit(context, request, action, std::move(target), given.reason);
   co_return {};
 }

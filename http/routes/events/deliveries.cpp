@@ -215,7 +215,7 @@ Reply post_nack(Context& context, const Request&, const Told& meant) {
                         std::vector<LeaseId> leases) -> Validated<Delivery::Command> {
                const auto most = context.market.subscriptions.limits().lease_ms_max;
                const auto pause_ms = read_number(body, "pauseMs", 0, most, 0);
-               if (!pause_ms) return tl::unexpected{pause_ms.error()};
+               if (!pause_ms) return std::unexpected{pause_ms.error()};
                return Delivery::Refuse{std::move(leases), *pause_ms};
              });
 }
@@ -237,7 +237,7 @@ RouteTask<Subscription::Letter> letter_named(Context& context, const Told& meant
   const auto letters = co_await context.market.subscriptions.letters(meant.id);
   for (const DeadLetter& each : letters)
     if (event_id(shards, each.event) == id) co_return each.letter;
-  co_return tl::unexpected(not_found());
+  co_return std::unexpected(not_found());
 }
 
 // GET /api/subscriptions/:id/letters  ->  200 | 401 | 403 | 404 | 503

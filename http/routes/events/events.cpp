@@ -76,7 +76,7 @@ RouteTask<Asking> asking_of(Context& context, const Request& request) {
   }
   const auto granted = service ? service->grant.subjects : std::vector<std::string>{"*"};
   if (auto fault = narrow(asking.filter, request, granted))
-    co_return tl::unexpected{problem(Complaints{*std::move(fault)})};
+    co_return std::unexpected{problem(Complaints{*std::move(fault)})};
   if (service) co_return asking;
   const auto session = co_await current_session(context, request);
   if (!session) co_return asking;
@@ -92,7 +92,7 @@ Validated<std::optional<FeedCursor>> read_cursor(const Request& request) {
   if (!text) return std::optional<FeedCursor>{};
   const auto cursor = parse_cursor(*text);
   if (!cursor)
-    return tl::unexpected{Complaints{complaint_of(
+    return std::unexpected{Complaints{complaint_of(
         code::invalid_cursor,
         phrase("After must be the id of an event, or a cursor from a Link header"), "after")}};
   return cursor;
@@ -269,7 +269,7 @@ RouteTask<Poll> poll_cluster(Context& context, Wanted wanted, Start start) {
     }));
     poll.other_history = !page && is(page.error(), Rejection::not_found);
     if (poll.other_history) co_return poll;
-    if (!page) co_return tl::unexpected{problem(page.error())};
+    if (!page) co_return std::unexpected{problem(page.error())};
     goes_on = page->has_more;
     scanned += page->records.size();
     for (const FeedRecord& each : page->records) {

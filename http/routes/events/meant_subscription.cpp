@@ -22,7 +22,7 @@ RouteTask<> refuse_beyond_reach(Context& context, Meant& meant) {
   co_await look_once(context, meant);
   const Known& known = *meant.known;
   if (!known || reaches(granted, *known->state)) co_return {};
-  co_return tl::unexpected{beyond_reach()};
+  co_return std::unexpected{beyond_reach()};
 }
 
 }  // namespace
@@ -31,7 +31,7 @@ RouteTask<> look_once(Context& context, Meant& meant) {
   if (meant.known) co_return {};
   auto known = co_await attempt(context.market.subscriptions.get(meant.id, context.deadline()));
   if (!known && !is(known.error(), Rejection::not_found))
-    co_return tl::unexpected{problem(known.error())};
+    co_return std::unexpected{problem(known.error())};
   meant.known = known ? Known{*std::move(known)} : Known{};
   co_return {};
 }
@@ -56,17 +56,17 @@ RouteTask<Meant> meant_by(Context& context, const Request& request, std::string_
   auto caller = co_await caller_of(context, request, Scope::subscriptions);
   auto unknown = caller.is_operator ? unknown_parameters(request, {"service", parameter})
                                     : unknown_parameters(request, {parameter});
-  if (!unknown.empty()) co_return tl::unexpected{problem(std::move(unknown))};
+  if (!unknown.empty()) co_return std::unexpected{problem(std::move(unknown))};
   Meant meant{{caller.grant.service, std::string{request.path_param("id")}}, std::move(caller)};
   if (meant.caller.is_operator) meant.id.service = request.query_param("service").value_or("");
   const bool is_possible =
       is_name(meant.id.name) && (meant.id.service.empty() || is_name(meant.id.service));
   if (!is_possible && request.method == "PUT")
-    co_return tl::unexpected{field_error(
+    co_return std::unexpected{field_error(
         code::invalid_subscription,
         phrase("The names of a subscription and a service must be 1 to 64 of a-z, 0-9 and -"),
         "name")};
-  if (!is_possible) co_return tl::unexpected{not_found()};
+  if (!is_possible) co_return std::unexpected{not_found()};
   if (request.method == "DELETE") co_return meant;  // which shows nothing
   co_await refuse_beyond_reach(context, meant);
   co_return meant;
@@ -77,7 +77,7 @@ RouteTask<Told> told_by(Context& context, const Request& request,
   auto meant = co_await meant_by(context, request);
   auto body = co_await object_body(context, request);
   if (auto fault = fault_of_fields(body, fields))
-    co_return tl::unexpected{problem(Complaints{*std::move(fault)})};
+    co_return std::unexpected{problem(Complaints{*std::move(fault)})};
   co_return Told{std::move(meant), body};
 }
 

@@ -44,19 +44,19 @@ RouteTask<std::optional<Caller>> service_of(Context& context, const Request& req
   const TokenId id = id_of_token(*secret);
   const auto token = co_await attempt(context.market.subscriptions.get(id, context.deadline()));
   if (!token && !is(token.error(), Rejection::not_found))
-    co_return tl::unexpected{problem(token.error())};
+    co_return std::unexpected{problem(token.error())};
   if (!token || !token->state->is_in_force(context.market.now()))
-    co_return tl::unexpected{not_authorized()};
+    co_return std::unexpected{not_authorized()};
   if (!token->state->is_for(scope))
-    co_return tl::unexpected{error_response(403, code::scope_missing,
-                                            phrase("The service token lacks the required scope"))};
+    co_return std::unexpected{error_response(403, code::scope_missing,
+                                             phrase("The service token lacks the required scope"))};
   co_return std::optional{Caller{false, token->state->grant, id}};
 }
 
 RouteTask<Caller> caller_of(Context& context, const Request& request, Scope scope) {
   if (is_operator(context.options.auth, request)) co_return Caller{.is_operator = true};
   auto service = co_await service_of(context, request, scope);
-  if (!service) co_return tl::unexpected{not_authorized()};
+  if (!service) co_return std::unexpected{not_authorized()};
   co_return *std::move(service);
 }
 

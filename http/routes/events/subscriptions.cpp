@@ -82,7 +82,7 @@ Reply get_subscription(Context& context, const Request&, Meant& meant) {
 
 RouteTask<Subscription::Start> find_start(Context& context, BeginAt begin) {
   const auto gone = [] {
-    return tl::unexpected{error_response(
+    return std::unexpected{error_response(
         410, code::history_gone,
         phrase(
             "The position belongs to a different event history: use another position, or start"))};
@@ -100,7 +100,7 @@ RouteTask<Subscription::Start> find_start(Context& context, BeginAt begin) {
   }
   auto found = co_await attempt(context.market.subscriptions.find_start(std::move(begin)));
   if (!found && is(found.error(), Rejection::not_found)) co_return gone();
-  if (!found) co_return tl::unexpected{problem(found.error())};
+  if (!found) co_return std::unexpected{problem(found.error())};
   co_return *std::move(found);
 }
 
@@ -124,17 +124,17 @@ RouteTask<std::string> rotate(Context& context, const Request& request, Subscrip
   const std::string& secret = drawn.text;
   if (drawn.is_current) co_return secret;
   auto sealed = seal(context.market.subscriptions.webhooks().key, secret);
-  if (sealed.empty()) co_return tl::unexpected{internal_error()};
+  if (sealed.empty()) co_return std::unexpected{internal_error()};
   Subscription::Command command = Subscription::Rotate{std::move(sealed), overlap_ms};
   const AskOptions options{.deadline = context.deadline(), .if_version = if_version};
   const auto rotated = co_await attempt(
       context.market.subscriptions.ask(std::move(id), std::move(command), options));
   if (!rotated && is(rotated.error(), Rejection::already_exists))
-    co_return tl::unexpected{
+    co_return std::unexpected{
         field_error(code::invalid_parameter,
                     phrase("OverlapMs must be 0 for now: too many former secrets are still valid"),
                     "overlapMs")};
-  if (!rotated) co_return tl::unexpected{problem(rotated.error())};
+  if (!rotated) co_return std::unexpected{problem(rotated.error())};
   co_return secret;
 }
 
@@ -189,7 +189,7 @@ RouteTask<> refuse_one_more(Context& context, const Making& making) {
   const auto rows = co_await context.market.subscriptions.subscriptions(std::nullopt);
   if (making.count_others(rows) < context.market.subscriptions.limits().subscriptions_max)
     co_return {};
-  co_return tl::unexpected{
+  co_return std::unexpected{
       error_response(409, code::too_many_subscriptions,
                      phrase("The subscription limit is reached: delete one first"))};
 }

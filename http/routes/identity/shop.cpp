@@ -91,7 +91,7 @@ Reply put_page(Context& context, const Request& request, const JsonValue& body) 
 
 // PUT /api/admin/shop/logo, and DELETE  ->  200 | 400 | 401 | 413 | 415 | 501 | 503
 Reply change_logo(Context& context, const Request& request) {
-  const auto logo = std::make_shared<tl::expected<std::string, PictureFault>>();
+  const auto logo = std::make_shared<std::expected<std::string, PictureFault>>();
   if (request.method == "PUT") {
     if (const auto plausible = check_picture(request.body); !plausible)
       co_return picture_problem(plausible.error());

@@ -29,7 +29,7 @@ Validated<ReportPeriod> read_days(const Request& request, UserId seller, std::st
   if (from && until &&
       (*until <= *from || until > start_of_day(period.from, period.time_zone, period_days_max)))
     complain(phrase("A report covers 1 to {0} days", period_days_max), "to");
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   period.times.from = from.value();
   period.times.until = until.value();
   return period;
@@ -42,7 +42,7 @@ RouteTask<std::string> time_zone_for(Context& context, const Request& request, U
   const std::string zone{request.query_param("timeZone").value_or("")};
   if (zone.empty()) co_return co_await seller_zone(context.call_by({}), std::move(seller));
   if (is_time_zone(zone)) co_return zone;
-  co_return tl::unexpected{
+  co_return std::unexpected{
       field_error(code::invalid_parameter,
                   phrase("Time zone must be an IANA name such as Europe/Berlin"), "timeZone")};
 }

@@ -30,15 +30,15 @@ constexpr std::array<KnownInstruction, 3> known_instructions{
      {"release", Order::Instruction::release, AuditAction::release_payout},
      {"accept", Order::Instruction::accept, AuditAction::accept_opening}}};
 
-tl::expected<KnownInstruction, Response> read_instruction(const Context& context,
-                                                          const Request& request) {
+std::expected<KnownInstruction, Response> read_instruction(const Context& context,
+                                                           const Request& request) {
   const auto body = json_body(context, request);
-  if (!body) return tl::unexpected{problem(body.error())};
+  if (!body) return std::unexpected{problem(body.error())};
   for (const KnownInstruction& known : known_instructions)
     if (body->as_text("instruction").value_or("") == known.name) return known;
-  return tl::unexpected{field_error(code::invalid_instruction,
-                                    phrase("Instruction must be pay, release or accept"),
-                                    "instruction")};
+  return std::unexpected{field_error(code::invalid_instruction,
+                                     phrase("Instruction must be pay, release or accept"),
+                                     "instruction")};
 }
 
 // POST /api/admin/orders/:id/instructions {instruction, reason}
@@ -57,7 +57,7 @@ Reply post_for_order(Context& context, const Request& request, const KnownInstru
 Response partly_done(const Refusal& refusal) {
   const bool never_began =
       is(refusal, Rejection::awaits_reconciliation) || refusal.code == awaits_upgrade_code;
-  return problem(never_began ? refusal : failed_with(Failure::unknown).value());
+  return problem(never_began ? refusal : failed_with(Failure::unknown).error());
 }
 
 Response changed_orders(std::size_t count) {

@@ -20,7 +20,7 @@ template <class T>
 RouteTask<bool> is_granted(Task<T> check) {
   const auto answer = co_await attempt(std::move(check));
   if (!answer && std::holds_alternative<Failure>(answer.error().why))
-    co_return tl::unexpected{problem(answer.error())};
+    co_return std::unexpected{problem(answer.error())};
   co_return answer.has_value();
 }
 
@@ -52,9 +52,9 @@ RouteTask<TicketReader> identify(Context& context, const Request& request,
 RouteTask<TicketReader> ticket_reader(Context& context, const Request& request,
                                       const Ticket::State& ticket) {
   const auto found = co_await attempt(ticket_readers::identify(context, request, ticket));
-  if (!found && found.error().status == 503) co_return tl::unexpected{found.error()};
+  if (!found && found.error().status == 503) co_return std::unexpected{found.error()};
   const TicketReader reader = found.value_or(TicketReader{});
-  if (!reader.sees(ticket)) co_return tl::unexpected{not_found()};
+  if (!reader.sees(ticket)) co_return std::unexpected{not_found()};
   co_return reader;
 }
 

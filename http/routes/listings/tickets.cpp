@@ -51,16 +51,16 @@ Response ticket_list(const Currency& currency, const Page<TicketRow>& page) {
 // Of an answer to ?consistency=stale, in whole seconds: nullopt where that was not asked for.
 using Age = std::optional<std::int64_t>;
 
-tl::expected<Age, Response> age_for(const Context& context, const Request& request) {
+std::expected<Age, Response> age_for(const Context& context, const Request& request) {
   constexpr DurationMs second = 1'000;
   const auto wanted = request.query_param("consistency").value_or("linearizable");
   if (wanted == "linearizable") return Age{};
   if (wanted != "stale")
-    return tl::unexpected{field_error(code::invalid_parameter,
-                                      phrase("Consistency must be linearizable or stale"),
-                                      "consistency")};
+    return std::unexpected{field_error(code::invalid_parameter,
+                                       phrase("Consistency must be linearizable or stale"),
+                                       "consistency")};
   const auto lag_ms = context.market.tickets.lag_ms();
-  if (!lag_ms) return tl::unexpected{problem(Refusal{Failure::unavailable, 0, {}})};
+  if (!lag_ms) return std::unexpected{problem(Refusal{Failure::unavailable, 0, {}})};
   return (*lag_ms + second - 1) / second;
 }
 
@@ -91,7 +91,7 @@ Task<RenderedPage> page_for_sale(Context& context, FirstPages& first_pages, Tick
                search = std::move(search)](Callback<RenderedPage> done) {
     market.tickets.tickets_for_sale(search).start(
         [currency, done = std::move(done)](Answered<Page<TicketRow>> page) {
-          if (!page) return done(tl::unexpected{std::move(page.error())});
+          if (!page) return done(std::unexpected{std::move(page.error())});
           done(RenderedPage{ticket_list(currency, *page), page->next});
         });
   };

@@ -37,9 +37,9 @@ RouteTask<Seen<Organisation>> changed_organisation(Context& context, Organisatio
       co_await attempt(change_team(context.call_by(asked.user), asked.seller, std::move(command)));
   if (changed) co_return *changed;
   if (adds && asked.seller == asked.user && is(changed.error(), Rejection::not_found))
-    co_return tl::unexpected{error_response(400, code::invalid_organisation,
-                                            phrase("Give your organisation a name first"))};
-  co_return tl::unexpected{problem(changed.error())};
+    co_return std::unexpected{error_response(400, code::invalid_organisation,
+                                             phrase("Give your organisation a name first"))};
+  co_return std::unexpected{problem(changed.error())};
 }
 
 Response summary_response(int status, const Organisation::State& organisation,

@@ -75,13 +75,13 @@ Reply rule(Ruling ruling, AuditAction action, Context& context, const Request& r
   const auto ruled =
       co_await attempt(context.market.organisations.ask(before.seller, command, options));
   if (!ruled && is(ruled.error(), Rejection::stale_version))
-    co_return problem(failed_with(Failure::unavailable).value());  // a repeat checks the name again
+    co_return problem(failed_with(Failure::unavailable).error());  // a repeat checks the name again
   if (!ruled) co_return problem(ruled.error());
   if (approves || before.standing.is_dissolved) co_return operator_response(*ruled->state);
   const auto follow = ruling == Ruling::block ? stop_activity : resume_listings;
   const auto followed =
       co_await attempt(follow(context.call_by(Principal::the_operator()), before.seller));
-  if (!followed) co_return problem(failed_with(Failure::unknown).value());  // a repeat finishes it
+  if (!followed) co_return problem(failed_with(Failure::unknown).error());  // a repeat finishes it
   co_return operator_response(*ruled->state);
 }
 
@@ -98,7 +98,7 @@ Reply give_back(Context& context, const Request& request, const JsonValue& body)
   if (found.state->is_personal && account->state.user != seller)
     co_return error_response(400, code::invalid_organisation,
                              phrase("A user's own organisation cannot go to another account"));
-  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
+  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().error());
   co_await refuse_unless_audited(context, request, AuditAction::give_back_organisation,
                                  seller.text);
   const auto given = co_await give_back_organisation(context.call_by(Principal::the_operator()),

@@ -84,7 +84,7 @@ Validated<Organisation::Command> remove_member(const Asked& asked, const std::st
 }
 Validated<Organisation::Command> set_role(const Asked& asked, const std::string& part) {
   const auto role = read_role(asked.body);
-  if (!role) return tl::unexpected{role.error()};
+  if (!role) return std::unexpected{role.error()};
   return Organisation::SetRole{asked.user, {part}, *role};
 }
 
@@ -97,14 +97,14 @@ Reply change(CommandFor command_for, Context& context, const Request& request,
 }
 
 Response invalid_invitation() {
-  return problem(rejected_as(Rejection::invalid_invitation).value());
+  return problem(rejected_as(Rejection::invalid_invitation).error());
 }
 
-tl::expected<InvitationLink, Response> link_in(const Context& context, const Request& request) {
+std::expected<InvitationLink, Response> link_in(const Context& context, const Request& request) {
   const auto body = json_body(context, request);
-  if (!body) return tl::unexpected{problem(body.error())};
+  if (!body) return std::unexpected{problem(body.error())};
   auto link = read_invitation_token(context.options.auth.key, body->as_text("token").value_or(""));
-  if (!link) return tl::unexpected{invalid_invitation()};
+  if (!link) return std::unexpected{invalid_invitation()};
   return *std::move(link);
 }
 

@@ -237,8 +237,8 @@ RouteTask<> record(const Write& write, Context& context, const Request& request,
 RouteTask<> require_fresh_session(Context& context, const Request& request, Owner owner) {
   if (owner == Owner::header && is_api_key(bearer_token(request).value_or(""))) {
     co_await seller_for(context, request, Action::view_draft);  // 401 for a key that is not valid
-    co_return tl::unexpected{error_response(403, code::recent_sign_in_required,
-                                            phrase("An API key cannot do this. Sign in instead"))};
+    co_return std::unexpected{error_response(403, code::recent_sign_in_required,
+                                             phrase("An API key cannot do this. Sign in instead"))};
   }
   co_await own_account(context, request);
   co_await require_recent_sign_in(context, request, context.options.recent_sign_in_ms);
@@ -265,7 +265,7 @@ Reply serve_overseen(const Write& write, const Route& route, Context& context,
     co_return response;
   const auto recorded = co_await attempt(record(write, context, request, response));
   // The response has the link or the token, so nobody gets one of which the owners are not told.
-  if (!recorded && write.notice) co_return problem(failed_with(Failure::unknown).value());
+  if (!recorded && write.notice) co_return problem(failed_with(Failure::unknown).error());
   co_return response;
 }
 

@@ -68,7 +68,7 @@ Validated<OrderRequest> wanted_by(const JsonValue& body, const RouteOptions& opt
   if (body.find("ticketId") ||
       !(body.find("showId") || body.find("ticketIds") || body.find("items"))) {
     const auto id = validate_order(body);
-    if (!id) return tl::unexpected{id.error()};
+    if (!id) return std::unexpected{id.error()};
     FormReader form{body, code::invalid_order};
     for (const JsonValue& member : body.children())
       if (!options.pages.any_parameters && member.key != "ticketId" && member.key != "termsVersion")
@@ -76,7 +76,7 @@ Validated<OrderRequest> wanted_by(const JsonValue& body, const RouteOptions& opt
     return form.finish(OrderRequest{std::nullopt, {WantedItem{{}, 1, false, *id}}});
   }
   auto order = read_order_request(body);
-  if (!order) return tl::unexpected{Complaints{order.error()}};
+  if (!order) return std::unexpected{Complaints{order.error()}};
   FormReader form{body, code::invalid_order};
   if (body.as_text("payLater") != "true")
     form.refuse_given({"name", "address", "taxId", "country"},

@@ -27,8 +27,8 @@ RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const JsonValue&
   const ShopFileId terms = ShopFileId::parse(text.value_or("")).value_or(ShopFileId{});
   const auto known = co_await attempt(require_terms(context.call_by({}), terms));
   if (known) co_return std::optional{terms};
-  if (!is(known.error(), Rejection::not_found)) co_return tl::unexpected{problem(known.error())};
-  co_return tl::unexpected{field_error(
+  if (!is(known.error(), Rejection::not_found)) co_return std::unexpected{problem(known.error())};
+  co_return std::unexpected{field_error(
       code::invalid_order, phrase("The shop has no such terms. Reload the page"), "termsVersion")};
 }
 
@@ -47,7 +47,7 @@ RouteTask<> refuse_address(Context& context, const UserId& seller, const Contact
   if (contact.email.empty()) co_return {};
   if (const auto wait_s =
           context.allowances[Allowance::guest_addresses].refuse(seller.text, context.steady_now()))
-    co_return tl::unexpected{too_many_requests(*wait_s)};
+    co_return std::unexpected{too_many_requests(*wait_s)};
   co_return {};
 }
 

@@ -70,7 +70,7 @@ RouteTask<Refunder> refunder_of(Context& context, const Request& request) {
     may_give_back = show.returns.has_value();
   }
   if (is_holder && !may_give_back)
-    co_return tl::unexpected{problem(refusal_for(caller, sale.seller).value())};
+    co_return std::unexpected{problem(refusal_for(caller, sale.seller).error())};
   Refunder refunder{id, caller, caller.user, sale.order.state->show.has_value(), is_holder};
   if (!is_holder && !caller.is_operator) refunder.acts_for = sale.seller;
   co_return refunder;
@@ -83,9 +83,9 @@ Reply post_refund(Context& context, const Request& request, const Refunder& sale
   auto refund = co_await read_refund_request(body, /*relists_by_default=*/sale.is_for_show,
                                              context.options.validation);
   if (refund.amount && sale.is_holder) co_return not_authorized();
-  if (refund.amount && !all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
+  if (refund.amount && !all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().error());
   if (refund.amount && !refund.tickets.empty() && !all_nodes_read_release_0_5())
-    co_return problem(awaits_upgrade().value());
+    co_return problem(awaits_upgrade().error());
   refund.seller = sale.acts_for;
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
@@ -111,7 +111,7 @@ Reply change_tickets(decltype(&read_void_request) read, Context& context, const 
   co_await authorise(context.call_by(sale.caller), needed, sale.seller);
   const auto body = co_await strict_body(context, request);
   auto wanted = co_await read(body);
-  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().value());
+  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().error());
   wanted.id = RefundId{context.market.ids.new_payment_id(sale.id.slot()).bytes()};
   if (!sale.caller.is_operator) wanted.seller = sale.seller;
   const auto action = wanted.only_relists ? AuditAction::relist : AuditAction::void_tickets;

@@ -36,7 +36,7 @@ Task<AdminResult<T>> ask_gateway(Context& context, Method method, Arguments... a
        deadline = gateway_deadline(context)](const Callback<AdminResult<T>>& done) {
         call_paced<T>(payments, GatewayEndpoint::accounts, work, deadline,
                       [done](AdminResult<T> result) {
-                        done(Answered<AdminResult<T>>{tl::in_place, std::move(result)});
+                        done(Answered<AdminResult<T>>{std::in_place, std::move(result)});
                       });
       });
 }
@@ -104,7 +104,7 @@ Validated<Onboarding> read_onboarding(const Context& context, const Request& req
     complaints.push_back(complaint_of(code::invalid_onboarding,
                                       phrase("Country must be a two-letter code, such as US"),
                                       "country"));
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   const Session session = context.claimed_session(request).value_or(Session{});
   return Onboarding{{seller, session.email.value_or(""), std::move(country)}, std::move(url)};
 }
@@ -164,7 +164,7 @@ Reply post_dashboard(Context& context, const Request&, const UserId& seller) {
   if (url.error().kind == AdminFailure::Kind::rejected)
     co_return error_response(400, code::seller_not_ready,
                              phrase("The payment service has no dashboard for this account"));
-  co_return problem(failed_with(Failure::unavailable).value());
+  co_return problem(failed_with(Failure::unavailable).error());
 }
 
 }  // namespace
@@ -178,8 +178,8 @@ RouteTask<> refuse_unready_seller(Context& context, UserId seller) {
   const auto account =
       co_await current_payout_account(context, std::move(seller), AccountRefresh::unless_ready);
   if (account && account->ready) co_return {};
-  co_return tl::unexpected{error_response(400, code::seller_not_ready,
-                                          phrase("Set up payouts before you list a ticket"))};
+  co_return std::unexpected{error_response(400, code::seller_not_ready,
+                                           phrase("Set up payouts before you list a ticket"))};
 }
 
 void add_seller_account_routes(Routes& routes) {

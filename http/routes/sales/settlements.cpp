@@ -100,8 +100,8 @@ struct Settlement {
   Order::SettleByOperator command;
 };
 
-tl::expected<Settlement, Complaints> read_settlement(const PaymentId& payment,
-                                                     const JsonValue& body) {
+std::expected<Settlement, Complaints> read_settlement(const PaymentId& payment,
+                                                      const JsonValue& body) {
   Complaints complaints;
   Settlement settlement;
   settlement.command.payment = payment;
@@ -145,7 +145,7 @@ tl::expected<Settlement, Complaints> read_settlement(const PaymentId& payment,
   // Earlier nodes do not know the field, and accept the verdict without it.
   if (despite && despite->text == "true" && all_nodes_read_release_0_4())
     settlement.command.despite_dispute = true;
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return settlement;
 }
 

@@ -46,7 +46,7 @@ Validated<DateFilter> read_date_filter(const Request& request, const UserId& sel
   if (!day.empty() && !from)
     complaints.push_back(complaint_of(code::invalid_parameter,
                                       phrase("From must be a date such as 2027-06-14"), "from"));
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return filter;
 }
 

@@ -42,7 +42,7 @@ Reply put_picture(PlanOwner owner, Context& context, const Request& request,
     co_return too_many_requests(*wait_s);
 
   // The worker may outlive the request.
-  const auto files = std::make_shared<tl::expected<PictureFiles, PictureFault>>();
+  const auto files = std::make_shared<std::expected<PictureFiles, PictureFault>>();
   const auto upload = std::make_shared<const std::string>(request.body);
   const auto convert = [files, upload] { *files = import_picture(*upload); };
   co_await context.market.shows.compute(client_key(request.client), convert);
@@ -64,7 +64,7 @@ Reply delete_picture(PlanOwner owner, Context& context, const Request& request,
 Cache::Read reader_of(const ShowService& shows, const StoredPicture& picture) {
   return [&shows, picture](const Cache::Value&, Callback<Cache::Value> done) {
     shows.picture_files(picture).start([done = std::move(done)](Answered<PictureFiles> files) {
-      if (!files) return done(tl::unexpected{files.error()});
+      if (!files) return done(std::unexpected{files.error()});
       done(std::make_shared<const PictureFiles>(*std::move(files)));
     });
   };

@@ -89,7 +89,7 @@ Reply respond(Context& context, Found found, int status, bool is_member) {
       return !view.show || !view.show->was_published || view.show->is_taken_down;
     });
     if (dates.empty())
-      co_return is_complete ? not_found() : problem(failed_with(Failure::unavailable).value());
+      co_return is_complete ? not_found() : problem(failed_with(Failure::unavailable).error());
   }
   const ProductionView view{found.id, *found.production.state, context.options.currency(),
                             context.market.now(), is_member};
@@ -166,7 +166,7 @@ Reply put_production(Context& context, const Request& request, const JsonValue& 
     found.production = *edited;
     co_return co_await respond(context, found, 200, /*is_member=*/true);
   }
-  co_return problem(failed_with(Failure::overloaded).value());
+  co_return problem(failed_with(Failure::overloaded).error());
 }
 
 // Leaves out the dates that an earlier attempt of this request has added.
@@ -181,7 +181,7 @@ Validated<std::vector<Production::Date>> without_known(std::vector<Production::D
     };
     if (std::ranges::any_of(known, is_same)) continue;
     if (std::ranges::any_of(known, clashes))
-      return tl::unexpected{Complaints{
+      return std::unexpected{Complaints{
           complaint_of(code::invalid_show, phrase("The production has date {0} already", i + 1),
                        "dates[" + std::to_string(i) + ']')}};
     added.push_back(wanted[i]);

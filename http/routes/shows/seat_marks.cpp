@@ -22,7 +22,7 @@ enum class Marking { hold, release, kind };
 Validated<Show::MarkSeats> read_marking(Marking marking, const JsonValue& body,
                                         const FoundShow& show) {
   const auto refused = [](Phrase message, std::string field) {
-    return tl::unexpected{
+    return std::unexpected{
         Complaints{complaint_of(code::invalid_seats, std::move(message), std::move(field))}};
   };
   const auto list = body.list_of("ticketIds");
@@ -73,7 +73,7 @@ RouteTask<> refuse_taken(const PlanOwner& owner, Context& context, FoundShow sho
   for (std::size_t i = 0; i < seats.size(); ++i)
     if (!is_seat_free(counts.free_seats, seats[i]) &&
         !mark_at(show.state->seat_marks(), seats[i]).is_off_sale())
-      co_return tl::unexpected{
+      co_return std::unexpected{
           field_error(code::ticket_reserved,
                       phrase("The seat {0} is taken", ticket_at(show.id, seats[i]).hex()),
                       "ticketIds[" + std::to_string(i) + ']')};

@@ -209,7 +209,7 @@ Validated<SeatQuery> read_seat_query(const Request& request) {
                      phrase("Unsold must be at most {0} names of categories, separated by commas",
                             Show::categories_max),
                      "unsold"));
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return query;
 }
 
@@ -233,7 +233,7 @@ Reply put_seats(PlanOwner owner, Context& context, const Request& request) {
   if (query.is_drawn && !upload->is_json)
     co_return error_response(415, code::unsupported_media_type,
                              phrase("Send a drawn hall as application/json"));
-  if (query.is_drawn && !all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().value());
+  if (query.is_drawn && !all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().error());
   if (const auto tag = request.query_param("replaces");
       tag && *tag != (show.state->plan.seats() > 0 ? hex_hash(plan_identity(*show.state)) : ""))
     co_return plan_has_changed();

@@ -130,9 +130,9 @@ struct SeatRange {
 Validated<SeatRange> read_range(const Context& context, const Request& request) {
   const std::size_t rows_max = context.options.pages.unpaged_rows_max;
   const auto first = read_number(request, "after", 0, Show::places_max, 0);
-  if (!first) return tl::unexpected{first.error()};
+  if (!first) return std::unexpected{first.error()};
   const auto limit = read_number(request, "limit", 1, rows_max, rows_max);
-  if (!limit) return tl::unexpected{limit.error()};
+  if (!limit) return std::unexpected{limit.error()};
   return SeatRange{*first, *limit};
 }
 

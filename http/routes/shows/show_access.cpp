@@ -54,7 +54,7 @@ Reply render(Context& context, const Request& request, FoundShow show,
 RouteTask<FoundShow> if_visible(Context& context, const Request& request, FoundShow show) {
   if (is_public(*show.state)) co_return show;
   const bool sees = co_await sees_drafts_of(context, request, show.state->seller);
-  if (!sees) co_return tl::unexpected{not_found()};
+  if (!sees) co_return std::unexpected{not_found()};
   co_return show;
 }
 
@@ -65,12 +65,12 @@ const PlanOwner of_show{visible_show, own_show, get_show, change_show, show_acce
 
 RouteTask<bool> sees_drafts_of(Context& context, const Request& request, UserId seller) {
   const auto caller = co_await attempt(user_or_key(context, request));
-  if (!caller && caller.error().status == 503) co_return tl::unexpected{caller.error()};
+  if (!caller && caller.error().status == 503) co_return std::unexpected{caller.error()};
   if (!caller) co_return false;
   const auto allowed =
       co_await attempt(authorise(context.call_by(*caller), Action::view_draft, seller));
   if (!allowed && std::holds_alternative<Failure>(allowed.error().why))
-    co_return tl::unexpected{problem(allowed.error())};
+    co_return std::unexpected{problem(allowed.error())};
   co_return allowed.has_value();
 }
 
@@ -80,8 +80,8 @@ RouteTask<> refuse_unless_allowed(Context& context, Principal caller, Action act
       co_await attempt(authorise(context.call_by(std::move(caller)), action, std::move(seller)));
   if (allowed) co_return {};
   if (!is_public && is(allowed.error(), Rejection::not_owner))
-    co_return tl::unexpected{not_found()};
-  co_return tl::unexpected{problem(allowed.error())};
+    co_return std::unexpected{not_found()};
+  co_return std::unexpected{problem(allowed.error())};
 }
 
 RouteTask<FoundShow> visible_show(Context& context, const Request& request) {
@@ -123,11 +123,11 @@ RouteTask<> refuse_tax_without_invoices(Context& context, UserId seller,
       co_await attempt(context.market.invoices.get(std::move(seller), context.deadline()));
   if (invoicer) co_return {};
   if (!is(invoicer.error(), Rejection::not_found))
-    co_return tl::unexpected{problem(invoicer.error())};
-  co_return tl::unexpected{field_error(code::invalid_invoice_details,
-                                       phrase("A show with a tax rate gets invoices, so an owner "
-                                              "or a manager must enter the invoice details first"),
-                                       "taxRate")};
+    co_return std::unexpected{problem(invoicer.error())};
+  co_return std::unexpected{field_error(code::invalid_invoice_details,
+                                        phrase("A show with a tax rate gets invoices, so an owner "
+                                               "or a manager must enter the invoice details first"),
+                                        "taxRate")};
 }
 
 RouteTask<> charge_storage(Context& context, const Request& request, UserId seller,
@@ -158,10 +158,10 @@ RouteTask<> name_organizer(Context& context, UserId seller, Show::Details& detai
 }
 
 // A tag is the version, alone or as the first part of the show's ETag.
-tl::expected<std::optional<Version>, Response> required_version(const Request& request,
-                                                                const Show::State& show) {
+std::expected<std::optional<Version>, Response> required_version(const Request& request,
+                                                                 const Show::State& show) {
   if (request.headers.find("If-None-Match") || request.headers.find("If-Unmodified-Since"))
-    return tl::unexpected{
+    return std::unexpected{
         error_response(400, code::invalid_precondition, phrase("Only If-Match is supported here"))};
   const std::string header = request.headers.joined("If-Match").value_or("*");
   if (header == "*") return std::nullopt;
@@ -171,7 +171,7 @@ tl::expected<std::optional<Version>, Response> required_version(const Request& r
     if (tag.substr(0, tag.find_first_of(".-\"", 1)) == '"' + std::to_string(show.version - 1))
       return show.version;
   }
-  return tl::unexpected{problem(Refusal{Rejection::stale_version, show.version, {}})};
+  return std::unexpected{problem(Refusal{Rejection::stale_version, show.version, {}})};
 }
 
 Task<Seen<Allocator>> read_allocation(Context& context, FoundShow show, Allocator::Command read) {
@@ -200,7 +200,7 @@ Reply get_show(Context& context, const Request& request) {
 Reply show_as_read(Context& context, const Request& request, ShowId id, const ShowOnSale& found) {
   const FoundShow show{id, found.show.state};
   co_await show_access::if_visible(context, request, show);
-  if (found.failure) co_return problem(failed_with(*found.failure).value());
+  if (found.failure) co_return problem(failed_with(*found.failure).error());
   if (found.availability)
     co_return co_await show_access::render(context, request, show, &*found.availability, 200,
                                            nullptr);

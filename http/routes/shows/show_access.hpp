@@ -2,9 +2,9 @@
 #pragma once
 
 #include <algorithm>
+#include <expected>
 #include <memory>
 #include <string>
-#include <tl/expected.hpp>
 
 #include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "actors/market/shows/plan_transfer.hpp"
@@ -74,7 +74,7 @@ extern const PlanOwner of_production;
 
 // The version that If-Match requires, which is the show's; nullopt without one. Otherwise 400 or
 // 412.
-[[nodiscard]] tl::expected<std::optional<Version>, Response> required_version(
+[[nodiscard]] std::expected<std::optional<Version>, Response> required_version(
     const Request& request, const Show::State& show);
 
 // `read` is ReadAvailability or ReadSales. A draft starts no allocator.

@@ -39,13 +39,13 @@ TimeMs earliest_listed_start(const Context& context) {
   return context.market.now() / 1000 * 1000 - show_day_ms;
 }
 
-tl::expected<ShowSearch, Response> read_show_search(const Context& context, const Request& request,
-                                                    const ListScope& scope) {
+std::expected<ShowSearch, Response> read_show_search(const Context& context, const Request& request,
+                                                     const ListScope& scope) {
   Complaints complaints;
   PageLimits limits = context.options.pages;
   limits.unpaged_rows_max = limits.rows_max;  // shows are large
   auto common = read_search(request, limits, scope);
-  if (!common) return tl::unexpected{common.error()};
+  if (!common) return std::unexpected{common.error()};
   ShowSearch search;
   search.text = std::move(common->text);
   search.page = std::move(common->page);
@@ -62,14 +62,14 @@ tl::expected<ShowSearch, Response> read_show_search(const Context& context, cons
       (!search.text.empty() || request.query_param("from") || request.query_param("to")))
     complaints.push_back(complaint_of(code::invalid_parameter,
                                       phrase("A seller's programme cannot be searched"), "seller"));
-  if (!complaints.empty()) return tl::unexpected{problem(std::move(complaints))};
+  if (!complaints.empty()) return std::unexpected{problem(std::move(complaints))};
   return search;
 }
 
 Validated<bool> read_grouping(const Request& request) {
   const auto group = request.query_param("group");
   if (!group || *group == "production") return group.has_value();
-  return tl::unexpected{Complaints{complaint_of(
+  return std::unexpected{Complaints{complaint_of(
       code::invalid_parameter, phrase("The only value of group is production"), "group")}};
 }
 

@@ -30,7 +30,7 @@ RouteTask<> refuse_over_quota(Context& context, UserId seller, ShowId id, bool i
     const auto created = co_await attempt(context.market.shows.get(id, context.deadline()));
     if (created) co_return {};
   }
-  co_return tl::unexpected{problem(within.error())};
+  co_return std::unexpected{problem(within.error())};
 }
 
 Reply respond_with_new(Context& context, const Request& request, ShowId id,
@@ -50,7 +50,7 @@ Reply post_show(Context& context, const Request& request, const JsonValue& body,
 
   Show::Command create = Show::Create{seller, form.details, form.categories};
   // Its encoding would lack fields, and the key would then not match after the upgrade.
-  if (!all_nodes_read(create)) co_return problem(awaits_upgrade().value());
+  if (!all_nodes_read(create)) co_return problem(awaits_upgrade().error());
   co_await refuse_tax_without_invoices(context, seller, form.details);
   const Parts parts(1, encode_command(create));
   const auto once =

@@ -62,7 +62,7 @@ Validated<Venue::SaveHall> read_hall_query(const Request& request, const HallId&
     complaints.push_back(complaint_of(
         code::invalid_parameter,
         phrase("A hall needs a name of one line and at most {0} bytes", label_bytes_max), "name"));
-  if (!complaints.empty()) return tl::unexpected{std::move(complaints)};
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   Venue::SaveHall save{{id, *name, 0, {}}, std::nullopt};
   if (const auto tag = request.query_param("replaces"))
     save.replaces = ShopFileId::parse(*tag).value_or(ShopFileId{});

@@ -88,7 +88,7 @@ void Bank::add_records(const Entry& entry, std::vector<GatewayRecord>& records) 
 
 // Everything is on one page, whatever its age.
 AdminResult<GatewayPage> Bank::list(GatewayRecord::Kind kind, TimeMs, const std::string&) {
-  if (draw_fault() == Fault::reply_lost) return tl::unexpected{AdminFailure{"the reply was lost"}};
+  if (draw_fault() == Fault::reply_lost) return std::unexpected{AdminFailure{"the reply was lost"}};
   GatewayPage page;
   for (const auto& [payment, entry] : ledger) add_records(entry, page.records);
   for (const GatewayPayout& payout : payouts)

@@ -7,9 +7,9 @@
 namespace usher::sim::shop {
 namespace {
 
-tl::unexpected<AdminFailure> admin_failure(std::string why,
-                                           AdminFailure::Kind kind = AdminFailure::Kind::failed) {
-  return tl::unexpected{AdminFailure{std::move(why), kind}};
+std::unexpected<AdminFailure> admin_failure(std::string why,
+                                            AdminFailure::Kind kind = AdminFailure::Kind::failed) {
+  return std::unexpected{AdminFailure{std::move(why), kind}};
 }
 
 }  // namespace

@@ -52,10 +52,10 @@ Money cover_between(const TicketId& ticket, const Order::State& earlier,
   return std::min(shortfall_of_line(earlier, ticket), proceeds_of(later));
 }
 
-tl::expected<Order::State, Rejection> after_command(const Order::State& order,
-                                                    const Order::Command& command, TimeMs now) {
+std::expected<Order::State, Rejection> after_command(const Order::State& order,
+                                                     const Order::Command& command, TimeMs now) {
   const auto decided = Order::decide(&order, command, now);
-  if (!decided) return tl::unexpected{decided.error()};
+  if (!decided) return std::unexpected{decided.error()};
   Order::State after = order;
   for (const Order::Event& event : decided->events) after = Order::evolve(&after, event);
   return after;

@@ -19,9 +19,9 @@ namespace usher {
                                   const Order::State& later);
 
 // The order as the command would leave it.
-[[nodiscard]] tl::expected<Order::State, Rejection> after_command(const Order::State& order,
-                                                                  const Order::Command& command,
-                                                                  TimeMs now);
+[[nodiscard]] std::expected<Order::State, Rejection> after_command(const Order::State& order,
+                                                                   const Order::Command& command,
+                                                                   TimeMs now);
 // Whether this change of an order refunds or voids the ticket.
 [[nodiscard]] bool is_taken_back(const Order::State& before, const Order::State& after,
                                  const TicketId& ticket);

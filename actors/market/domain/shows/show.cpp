@@ -21,11 +21,11 @@ struct Objection {
   Rejection why;
   Phrase message = {};
 };
-using Outcome = tl::expected<Events, Objection>;
+using Outcome = std::expected<Events, Objection>;
 
-tl::unexpected<Objection> refused(Rejection why) { return tl::unexpected{Objection{why}}; }
-tl::unexpected<Objection> invalid(Phrase message) {
-  return tl::unexpected{Objection{Rejection::invalid_show, std::move(message)}};
+std::unexpected<Objection> refused(Rejection why) { return std::unexpected{Objection{why}}; }
+std::unexpected<Objection> invalid(Phrase message) {
+  return std::unexpected{Objection{Rejection::invalid_show, std::move(message)}};
 }
 
 // Stores each shared category's name as its owner spells it, so that reading needs no folding.

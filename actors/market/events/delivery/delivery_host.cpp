@@ -77,7 +77,7 @@ class Host {
   }
 
   void on_get(Get<Delivery>& get) {
-    get.done(tl::unexpected(Refusal{Rejection::not_found, 0, {}}));
+    get.done(std::unexpected(Refusal{Rejection::not_found, 0, {}}));
   }
 
   // ---- what it needs to begin
@@ -368,7 +368,7 @@ class Host {
     calls_.clear();
     const auto end = [&](const Ask<Delivery>& ask, Delivery::State state) {
       state.leases.clear();
-      refusal ? ask.done(tl::unexpected(*refusal)) : answer_with(std::move(state), ask);
+      refusal ? ask.done(std::unexpected(*refusal)) : answer_with(std::move(state), ask);
     };
     for (auto& member : std::exchange(members_, {})) end(member.ask, {});
     for (auto& telling : std::exchange(tellings_, {})) end(telling.ask, std::move(telling.state));
@@ -633,7 +633,7 @@ class Host {
   void send_again(Ask<Delivery> ask) {
     const auto letter = std::get<Delivery::SendAgain>(ask.command);
     if (!definition_->find_letter(letter.shard, letter.place))
-      return ask.done(tl::unexpected(Refusal{Rejection::not_found, 0, {}}));
+      return ask.done(std::unexpected(Refusal{Rejection::not_found, 0, {}}));
     reads_.read_letter(known(), letter, std::make_shared<Ask<Delivery>>(std::move(ask)));
   }
   // Those of them that still are letters.
@@ -680,11 +680,11 @@ class Host {
               on_written(answer.outcome, life);
             },
             [this, life](const caf::error&) {
-              on_written(tl::unexpected(StorageError::unavailable), life);
+              on_written(std::unexpected(StorageError::unavailable), life);
             });
   }
 
-  void on_written(const tl::expected<Appended, StorageError>& outcome, std::uint64_t life) {
+  void on_written(const std::expected<Appended, StorageError>& outcome, std::uint64_t life) {
     is_writing_ = false;
     if (!outcome) {
       // Another leads the shard, or nothing can be written any more. Whether the row is there is

@@ -226,7 +226,7 @@ void RemoteLog::read_listed(const std::string& client, std::vector<Unsettled> li
   }
   auto in_order = [listed = std::move(listed),
                    done = std::move(done)](const Answered<std::vector<WireEvent>>& found) {
-    if (!found) return done(tl::unexpected(found.error()));
+    if (!found) return done(std::unexpected(found.error()));
     std::map<std::pair<std::uint64_t, Place>, LoggedEvent> by_spot;
     for (const WireEvent& each : *found) by_spot[{each.event.shard, each.event.place}] = each.event;
     std::vector<LoggedEvent> events;
@@ -249,7 +249,7 @@ void RemoteLog::read_behind(const std::string& client, const Subscription::State
   // As in a local read, the shards take turns from `first` on until there are enough events.
   auto in_turn = [first, limit, count = marks.size(),
                   done = std::move(done)](Answered<std::vector<WireStretch>> found) {
-    if (!found) return done(tl::unexpected(found.error()));
+    if (!found) return done(std::unexpected(found.error()));
     std::sort(found->begin(), found->end(), [first](const WireStretch& a, const WireStretch& b) {
       return std::pair{a.end.shard < first, a.end.shard} <
              std::pair{b.end.shard < first, b.end.shard};
@@ -282,7 +282,7 @@ void RemoteLog::find_next(const std::string& client, const Subscription::State& 
   }
   auto by_stream = [next = std::move(next),
                     done = std::move(done)](const Answered<std::vector<WireEvent>>& found) mutable {
-    if (!found) return done(tl::unexpected(found.error()));
+    if (!found) return done(std::unexpected(found.error()));
     for (const WireEvent& each : *found) next[each.event.record->stream] = each.event;
     done(NextEvents(next.begin(), next.end()));
   };

@@ -42,7 +42,7 @@ struct Subscriptions {
   ListPlan plan(const Runtime& runtime) const { return {runtime.lists, "subscriptions"}; }
   Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
     auto rows = list_subscriptions(runtime.journal, service, scan, ends);
-    if (!rows) return tl::unexpected(std::move(rows.error()));
+    if (!rows) return std::unexpected(std::move(rows.error()));
     return Page<Item>{*std::move(rows), {}};
   }
 };

@@ -24,11 +24,11 @@ Places ends_of(const Journal& journal, const ShardScan& scan) {
 
 Answered<Subscription::Start> start_at(const Journal& journal, const BeginAt& begin) {
   if (!begin.after || *begin.after == 0) return Subscription::Start{begin.from, {}};
-  if (!journal.has_feed()) return tl::unexpected(Refusal{Rejection::not_found, 0, {}});
+  if (!journal.has_feed()) return std::unexpected(Refusal{Rejection::not_found, 0, {}});
   const auto found = journal.read_feed(*begin.after - 1, 1);
   if (!found) return failed_with(Failure::unavailable);
   if (found->empty() || (begin.mark && *begin.mark != feed_entry(found->front()).mark))
-    return tl::unexpected(Refusal{Rejection::not_found, 0, {}});
+    return std::unexpected(Refusal{Rejection::not_found, 0, {}});
   // The feed is in the order in which this node has heard of things: not in that of time, if it was
   // ever one of several.
   const auto read = places_behind(journal, *begin.after);

@@ -128,7 +128,7 @@ Answered<RecordLines> lines_in(const Journal& journal, const Record& record, Led
   using ledger_lines::decoded_as;
   const bool is_for_venue = scope == LedgerScope::venue;
   if (is_for_venue && record.type == static_cast<std::uint16_t>(RecordType::order_document_issued))
-    return ledger_lines::line_of_document(journal, record).map([](LedgerLine line) {
+    return ledger_lines::line_of_document(journal, record).transform([](LedgerLine line) {
       return RecordLines{std::nullopt, std::move(line)};
     });
   const auto cause = ledger_lines::cause_of(record);
@@ -193,7 +193,7 @@ Answered<LedgerPart> read_ledger(const Journal& journal, ShardNumber shard, Offs
     // A large record counts as several, so that a page's limit on records also bounds its bytes.
     part.records_read += 1 + record.payload.size() / ledger_lines::bytes_per_counted_record;
     auto found = lines_in(journal, record, scope);
-    if (!found) return tl::unexpected{found.error()};
+    if (!found) return std::unexpected{found.error()};
     if (!is_unbooked_charge(record, found->line)) {
       if (found->line) part.lines.push_back(*std::move(found->line));
       if (found->for_venue) part.lines.push_back(*std::move(found->for_venue));

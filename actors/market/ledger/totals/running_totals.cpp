@@ -23,7 +23,7 @@ Answered<std::invoke_result_t<Read, RunningTotals::Followed&>> RunningTotals::re
   Shard& own = shards_[shard];
   const std::lock_guard lock{own.mutex};
   const auto caught_up = catch_up(shard, own.followed, reading, records_per_read_max);
-  if (!caught_up) return tl::unexpected{caught_up.error()};
+  if (!caught_up) return std::unexpected{caught_up.error()};
   return reader(own.followed);
 }
 
@@ -106,7 +106,7 @@ Answered<void> RunningTotals::see(const Record& record, ShardBooks& books) const
     return {};
   }
   const auto lines = lines_in(journal_, record, LedgerScope::venue);
-  if (!lines) return tl::unexpected{lines.error()};
+  if (!lines) return std::unexpected{lines.error()};
   const auto& [line, for_venue] = *lines;
   if (line) books.totals.add(line->entry, 1, time_in_books(*line));
   if (for_venue) books.totals.add_for_venue(for_venue->entry, 1, time_in_books(*for_venue));
@@ -131,7 +131,7 @@ Answered<void> RunningTotals::count_unopened(ShardNumber shard, ShardBooks& book
     const auto known = books.unopened.find(books.stale.back());
     if (known == books.unopened.end()) continue;
     const auto lines = opening_lines(journal_, shard, known->first);
-    if (!lines) return tl::unexpected{lines.error()};
+    if (!lines) return std::unexpected{lines.error()};
     ShardBooks::Unopened& order = known->second;
     for (const Entry& entry : std::exchange(order.counted, {})) books.totals.add(entry, -1);
     for (const LedgerLine& line : *lines)

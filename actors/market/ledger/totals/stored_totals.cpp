@@ -25,7 +25,7 @@ Answered<void> load(const Journal& journal, ShardNumber shard, const std::filesy
   const std::string bytes = file.empty() ? "" : read_file(file).value_or("");
   if (auto stored = Part::decode(bytes)) {
     const auto fits = is_in_log(journal, shard, stored->position);
-    if (!fits) return tl::unexpected{fits.error()};
+    if (!fits) return std::unexpected{fits.error()};
     if (*fits) {
       part.position = stored->position;
       part.value = std::move(stored->value);
@@ -72,7 +72,7 @@ Answered<void> RunningTotals::resume(ShardNumber shard, Followed& followed, Read
         stored_totals::is_in_log(journal_, shard,
                                  std::ranges::max(followed.books.position, followed.names.position,
                                                   {}, &ReadPosition::next));
-    if (!fits) return tl::unexpected{fits.error()};
+    if (!fits) return std::unexpected{fits.error()};
     if (!*fits) followed = Followed{};
     followed.holdings = holdings;
   }

@@ -111,9 +111,10 @@ void AllocationBatch::settle_and_plan() {
       plan_hold(request, *hold);
     } else if (const auto* join = std::get_if<Allocator::JoinList>(&command)) {
       if (owes_offers_) continue;
-      request.answer.emplace(plan_join(*join).map([&] { return answer_from_stock(command); }));
+      request.answer.emplace(
+          plan_join(*join).transform([&] { return answer_from_stock(command); }));
     } else if (const auto* wanted = std::get_if<Allocator::Replan>(&command)) {
-      request.answer.emplace(replan(*wanted).map([&] { return answer_from_stock(command); }));
+      request.answer.emplace(replan(*wanted).transform([&] { return answer_from_stock(command); }));
     } else {
       if (const auto* leave = std::get_if<Allocator::LeaveList>(&command)) plan_leave(leave->buyer);
       request.answer.emplace(answer_from_stock(command));
@@ -240,7 +241,7 @@ Answered<void> AllocationBatch::plan_join(const Allocator::JoinList& join) {
   if (all_nodes_read_release_0_4()) wish.joined_at = now_;
   if (!join.category.empty()) {
     const auto category = inventory.category_named(join.category);
-    if (!category) return tl::unexpected(category.error());
+    if (!category) return std::unexpected(category.error());
     if (inventory.show().categories[*category].is_hidden)
       return rejected_as(Rejection::invalid_order, phrase("A hidden category has no waiting list"));
     wish.category = *category;
@@ -292,9 +293,9 @@ void AllocationBatch::plan_hold(Request& request, const Allocator::Hold& hold) {
   const Show::State& show = stock_->inventory.show();
   Answered<Answers> answers;
   if (show.details.questions || hold.additions) answers = answers_for(show, hold);
-  auto picks = answers ? stock_->inventory.claim(hold, now_) : tl::unexpected{answers.error()};
+  auto picks = answers ? stock_->inventory.claim(hold, now_) : std::unexpected{answers.error()};
   if (!picks) {
-    request.answer.emplace(tl::unexpected(std::move(picks.error())));
+    request.answer.emplace(std::unexpected(std::move(picks.error())));
     return;
   }
   stock_->inventory.note_ties(hold);
@@ -321,7 +322,7 @@ void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
     return;
   }
   if (auto allowed = inventory.check_resale(hold, *ticket.state, now_); !allowed) {
-    request.answer.emplace(tl::unexpected(std::move(allowed.error())));
+    request.answer.emplace(std::unexpected(std::move(allowed.error())));
     return;
   }
   const Show::State& show = inventory.show();

@@ -58,7 +58,7 @@ struct AwaitedShows {
           ++scanned;
           return row.state.status == Waiter::Status::waiting && row.state.wish.buyer == buyer;
         });
-    if (!waiters) return tl::unexpected(waiters.error());
+    if (!waiters) return std::unexpected(waiters.error());
     Page<Item> found{{}, waiters->next};
     for (const WaiterRow& row : waiters->rows) found.rows.push_back(row.state.wish.show);
     return found;
@@ -77,7 +77,7 @@ struct Resales {
   [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
     RunningTotals* totals = static_cast<const MarketGauges&>(runtime.gauges).totals;
     auto rows = totals->resales_of(show, AllocationService::resales_max);
-    if (!rows) return tl::unexpected{rows.error()};
+    if (!rows) return std::unexpected{rows.error()};
     for (const Item& row : *rows) scan.add_entry(raw_key(row.id));
     return Page<Item>{*std::move(rows), {}};
   }

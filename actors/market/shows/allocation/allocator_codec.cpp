@@ -30,13 +30,13 @@ std::string encode_with(StateCodec<Allocator>, const Allocator::State& state) {
 
 StateCodec<Allocator>::Decoded decode_with(StateCodec<Allocator>, std::string_view bytes) {
   auto read = read_versioned_state<EncodedAllocation>(bytes);
-  if (!read) return tl::unexpected{read.error()};
+  if (!read) return std::unexpected{read.error()};
   Allocator::State state{std::nullopt, std::move(read->availability), std::move(read->sales),
                          std::move(read->place)};
   if (read->holds) state.holds = std::move(*read->holds);
   if (read->order.empty()) return state;
   auto order = decode_state<Order>(read->order);
-  if (!order) return tl::unexpected{order.error()};
+  if (!order) return std::unexpected{order.error()};
   state.order = *std::move(order);
   return state;
 }
@@ -50,7 +50,7 @@ std::string encode_with(CommandCodec<Waiter>, const Waiter::Command& command) {
   return write_versioned_command(command);
 }
 CommandCodec<Waiter>::Decoded decode_with(CommandCodec<Waiter>, std::string_view) {
-  return tl::unexpected{CodecError::unknown_type};
+  return std::unexpected{CodecError::unknown_type};
 }
 
 USHER_EVENT_CODEC(Waiter)

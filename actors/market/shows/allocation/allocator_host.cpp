@@ -165,7 +165,7 @@ class AllocatorActor {
         exactly_once<Seen<Allocator>>(runtime_, std::move(asker), Failure::overloaded);
     RunningTotals* totals = static_cast<MarketGauges&>(runtime_.gauges).totals;
     Job job{[counts, done, totals, show = place_.key.show] {
-      done(totals->sales_of(show).map([&counts](ShowSales sales) {
+      done(totals->sales_of(show).transform([&counts](ShowSales sales) {
         auto answer = std::make_shared<Allocator::State>(counts);
         answer->sales = std::move(sales);
         return Seen<Allocator>{1, std::move(answer)};

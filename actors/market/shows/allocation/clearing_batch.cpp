@@ -102,7 +102,7 @@ void ClearingBatch::clear_and_commit() {
       request.answer.emplace(failed_with(Failure::timed_out));
       continue;
     }
-    request.answer.emplace(decide(id, request.ask.command).map([&](Order::State decided) {
+    request.answer.emplace(decide(id, request.ask.command).transform([&](Order::State decided) {
       auto answer = std::make_shared<Allocator::State>();
       answer->order = std::move(decided);
       return Seen<Allocator>{transaction_.seen<Order>(id).version, std::move(answer)};
@@ -120,7 +120,7 @@ Answered<Order::State> ClearingBatch::decide(const OrderId& id, const Allocator:
   const auto done = owner  ? assign(*owner)
                     : move ? move_seats(*move)
                            : clear(id, refund ? &refund->request : nullptr);
-  return done.map([&] { return *order(id); });
+  return done.transform([&] { return *order(id); });
 }
 
 Answered<void> ClearingBatch::clear(const OrderId& id, const Order::RequestRefund* refund) {

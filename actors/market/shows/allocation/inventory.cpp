@@ -16,7 +16,7 @@ Phrase tickets_text(std::uint64_t count) {
   return count == 1 ? phrase("1 ticket") : phrase("{0} tickets", count);
 }
 
-tl::unexpected<Refusal> too_few_left(const std::string& category, std::uint64_t left) {
+std::unexpected<Refusal> too_few_left(const std::string& category, std::uint64_t left) {
   if (left == 0) return rejected_as(Rejection::sold_out, phrase("{0} is sold out", category));
   return rejected_as(Rejection::sold_out,
                      phrase("{0} has only {1} left", category, tickets_text(left)));
@@ -344,13 +344,13 @@ Answered<std::size_t> Inventory::category_named(const std::string& name) const {
 
 Answered<std::vector<Inventory::Pick>> Inventory::claim(const Allocator::Hold& hold, TimeMs now) {
   if (!may_order_outside_sale(show_, hold, now))
-    if (auto open = check_on_sale(now); !open) return tl::unexpected(std::move(open.error()));
+    if (auto open = check_on_sale(now); !open) return std::unexpected(std::move(open.error()));
   const std::uint64_t count = hold.tickets();
   if (auto within = hold.counter ? check_order_size(count) : check_buyer(hold, count); !within)
-    return tl::unexpected(std::move(within.error()));
+    return std::unexpected(std::move(within.error()));
 
   if (auto allowed = check_additions(*this, hold); !allowed)
-    return tl::unexpected(std::move(allowed.error()));
+    return std::unexpected(std::move(allowed.error()));
 
   std::vector<Pick> picks;
   const Taker taker{hold.counted_as(), hold.order, deadline_for(show_, hold, now)};
@@ -367,7 +367,7 @@ Answered<std::vector<Inventory::Pick>> Inventory::claim(const Allocator::Hold& h
     vacate(pick.place);
     if (hold.counter) apply_mark(pick.place);
   }
-  return tl::unexpected(std::move(taken.error()));
+  return std::unexpected(std::move(taken.error()));
 }
 
 bool Inventory::is_held_back(std::uint64_t place) const {
@@ -400,11 +400,11 @@ Answered<void> Inventory::take_items(const Allocator::Hold& hold, const Taker& t
       if (releases) vacate(*place);
       const auto pick = chosen(item);
       if (!pick && releases) apply_mark(*place);
-      if (!pick) return tl::unexpected(pick.error());
+      if (!pick) return std::unexpected(pick.error());
       occupy(picks.emplace_back(Pick{pick->place, pick->category, index}), Use::held, taker);
     } else if (item.quantity > 0) {
       const auto category = category_named(item.category);
-      if (!category) return tl::unexpected(category.error());
+      if (!category) return std::unexpected(category.error());
       auto& party = parties[{!item.together, categories_[*category].quota}];
       party.insert(party.end(), item.quantity, Pick{0, *category, index});
     }
@@ -459,7 +459,7 @@ Answered<Inventory::Pick> Inventory::chosen(const WantedItem& item) const {
   Pick pick{*index, quota};
   if (!item.category.empty()) {
     const auto category = category_named(item.category);
-    if (!category) return tl::unexpected(category.error());
+    if (!category) return std::unexpected(category.error());
     if (categories_[*category].quota != quota)
       return rejected_as(Rejection::invalid_order, phrase("Not sold as {0}: {1}", item.category,
                                                           seat_phrase(describe(pick))));

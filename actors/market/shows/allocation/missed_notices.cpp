@@ -46,14 +46,14 @@ Answered<std::vector<MailRequest>> read_missed_mail(const Journal& journal, cons
   std::vector<MailRequest> missed;
   for (const LineItem& line : order.items()) {
     const auto notice = last_notice_of_sale(journal, id, line.ticket);
-    if (!notice) return tl::unexpected{notice.error()};
+    if (!notice) return std::unexpected{notice.error()};
     if (*notice) missed.push_back(**notice);
   }
   if (missed.empty()) return missed;
 
   // A ticket that changed between the upgrade and the opening has queued its own mail.
   const auto queued = read_mail_of(journal, id);
-  if (!queued) return tl::unexpected{queued.error()};
+  if (!queued) return std::unexpected{queued.error()};
   for (const MailRequest& known : *queued)
     std::erase_if(missed, [&](const MailRequest& each) {
       return each.kind == known.kind && each.about == known.about;

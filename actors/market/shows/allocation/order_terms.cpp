@@ -92,7 +92,7 @@ Answered<Answers> answers_for(const Show::State& show, const Allocator::Hold& ho
   return *std::move(answers);
 }
 
-tl::unexpected<Refusal> season_has_waiting_room() {
+std::unexpected<Refusal> season_has_waiting_room() {
   return rejected_as(
       Rejection::not_on_sale,
       phrase("A season is not sold online while one of its dates has a waiting room"));

@@ -13,7 +13,7 @@ inline constexpr DurationMs late_counter_sales_ms_max = DurationMs{31} * 86'400'
 [[nodiscard]] bool may_order_outside_sale(const Show::State& show, const Allocator::Hold& hold,
                                           TimeMs now);
 [[nodiscard]] TimeMs deadline_for(const Show::State& show, const Allocator::Hold& hold, TimeMs now);
-[[nodiscard]] tl::unexpected<Refusal> season_has_waiting_room();
+[[nodiscard]] std::unexpected<Refusal> season_has_waiting_room();
 // The number of lines, whether it may be paid later, and the rules for a night of a season.
 [[nodiscard]] Answered<void> check_additions(const Inventory& inventory,
                                              const Allocator::Hold& hold);

@@ -102,7 +102,7 @@ Task<> apply_change(Invocation call, ShowChange change, bool is_show, ShowId id,
     adopt.marks = replanning::marks_after(wanted, show.seat_marks());
     Answered<std::monostate> outcome;
     const auto note = [&outcome](const auto& answer) {
-      if (!answer) outcome = tl::unexpected{answer.error()};
+      if (!answer) outcome = std::unexpected{answer.error()};
     };
     if (is_show && show.was_published) {
       const Allocator::Command replan = Allocator::Replan{wanted.changed, std::move(adopt)};

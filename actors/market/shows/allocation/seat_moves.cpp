@@ -38,7 +38,7 @@ Answered<void> ClearingBatch::move_seats(const Allocator::Move& wanted) {
       return rejected_as(Rejection::seat_not_movable,
                          phrase("The ticket for {0} {1}", seat_phrase(*line), why));
     const auto pick = inventory.move_target(each.to, old->seat.category);
-    if (!pick) return tl::unexpected{pick.error()};
+    if (!pick) return std::unexpected{pick.error()};
     OrderedSeat seat = inventory.describe(*pick);
     const TicketState target = ticket(each.to);
     // An order names each ticket once, also after it was refunded.

@@ -10,7 +10,7 @@ namespace usher {
 namespace ticket_offers {
 namespace {
 
-tl::unexpected<Refusal> not_taken(const Phrase& why) {
+std::unexpected<Refusal> not_taken(const Phrase& why) {
   return rejected_as(Rejection::not_returnable, why);
 }
 
@@ -72,12 +72,12 @@ Answered<Order::State> ClearingBatch::offer(const Allocator::Offer& wanted) {
     return ticket_offers::not_taken(phrase("Only a paid order for a show can be exchanged"));
   if (wanted.amount && find_contribution(*order(id), wanted.basket)) return *order(id);
   if (auto allowed = ticket_offers::check_order(*order(id), given); !allowed)
-    return tl::unexpected{allowed.error()};
+    return std::unexpected{allowed.error()};
   const auto fee = ticket_offers::fee_for(stock_->inventory.show(), given, now_);
-  if (!fee) return tl::unexpected{fee.error()};
-  if (auto cleared = clear(id, nullptr); !cleared) return tl::unexpected{cleared.error()};
+  if (!fee) return std::unexpected{fee.error()};
+  if (auto cleared = clear(id, nullptr); !cleared) return std::unexpected{cleared.error()};
   const auto tickets = offered_tickets(given);
-  if (!tickets) return tl::unexpected{tickets.error()};
+  if (!tickets) return std::unexpected{tickets.error()};
 
   Order::Contribute contribute{value_of_tickets(*order(id), *tickets, *fee)};
   contribute.contribution.basket = wanted.basket;
@@ -88,7 +88,7 @@ Answered<Order::State> ClearingBatch::offer(const Allocator::Offer& wanted) {
     return rejected_as(Rejection::basket_refused,
                        phrase("The value of your tickets has changed. Nothing was charged"));
   stage(id, contribute);
-  return clear(id, nullptr).map([&] { return *order(id); });
+  return clear(id, nullptr).transform([&] { return *order(id); });
 }
 
 }  // namespace usher

@@ -28,7 +28,7 @@ Task<bool> is_approved_as(Invocation call, UserId seller, std::string organizer)
   const auto approved =
       co_await attempt(require_approval(call, std::move(seller), std::move(organizer)));
   if (!approved && !is(approved.error(), Rejection::seller_not_approved))
-    co_return tl::unexpected{approved.error()};
+    co_return std::unexpected{approved.error()};
   co_return approved.has_value();
 }
 

@@ -52,7 +52,7 @@ Task<> redraw_production(Invocation call, ProductionId id, std::shared_ptr<const
   for (const Production::Date& date : production.state->dates) {
     const auto show = co_await attempt(call.market.shows.get(date.show, call.deadline()));
     if (!show && is(show.error(), Rejection::not_found)) continue;
-    if (!show) co_return tl::unexpected{show.error()};
+    if (!show) co_return std::unexpected{show.error()};
     const Show::State& state = *show->state;
     if (!model->was_published || !state.is_listed() || state.plan.root() != model->plan.root() ||
         call.market.now() >= state.trade_ends_at())
