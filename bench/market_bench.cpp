@@ -14,7 +14,7 @@
 #include <nlohmann/json.hpp>
 #include <stdexcept>
 
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "bench/load/histogram.hpp"
 #include "bench/load/report.hpp"
 #include "bench/local_node.hpp"

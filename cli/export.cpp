@@ -1,10 +1,10 @@
 // `usher export`: the events of one stopped node, or of several that together hold every shard.
 #include <vector>
 
-#include "actors/market/listings/hidden_listings.hpp"
+#include "actors/market/tickets/hidden_listings.hpp"
 #include "cli/commands.hpp"
 #include "cli/stopped_nodes.hpp"
-#include "http/views/export_view.hpp"
+#include "http/events/export_view.hpp"
 #include "persistence/journal/shard_sources.hpp"
 #include "service/process/output.hpp"
 

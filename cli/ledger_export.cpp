@@ -4,7 +4,7 @@
 #include "cli/commands.hpp"
 #include "cli/stopped_nodes.hpp"
 #include "cli/stored_books.hpp"
-#include "http/views/ledger/ledger_text.hpp"
+#include "http/ledger/ledger_text.hpp"
 #include "service/process/output.hpp"
 
 namespace usher::cli {

@@ -16,7 +16,7 @@
 #include "base/host_port.hpp"
 #include "cli/cluster/asking.hpp"
 #include "cli/commands.hpp"
-#include "http/routes/events/services.hpp"
+#include "http/events/services.hpp"
 #include "service/process/output.hpp"
 
 namespace usher::cli {

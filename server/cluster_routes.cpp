@@ -5,9 +5,9 @@
 
 #include "actors/market/domain/ids.hpp"
 #include "http/front/errors.hpp"
-#include "http/requests/auth.hpp"
-#include "http/routes/events/services.hpp"
-#include "http/routes/inputs.hpp"
+#include "http/core/auth.hpp"
+#include "http/events/services.hpp"
+#include "http/core/inputs.hpp"
 #include "service/cluster_routes.hpp"
 
 namespace usher::cli {

@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "http/routes/context.hpp"
+#include "http/core/context.hpp"
 
 namespace usher {
 class ClusterPart;

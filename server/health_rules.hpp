@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "config/config.hpp"
-#include "http/routes/routes.hpp"
+#include "http/routes.hpp"
 
 namespace usher::cli {
 

@@ -6,7 +6,7 @@
 #include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/handbacks.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "http/routes/ledger/overview.hpp"
+#include "http/ledger/overview.hpp"
 
 namespace usher::cli {
 namespace {

@@ -9,7 +9,7 @@
 #include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 #include "http/front/metrics.hpp"
-#include "http/views/ledger/ledger_view.hpp"
+#include "http/ledger/ledger_view.hpp"
 
 namespace usher::cli {
 

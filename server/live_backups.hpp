@@ -10,7 +10,7 @@
 #include <string>
 
 #include "actors/market/market.hpp"
-#include "http/routes/routes.hpp"
+#include "http/routes.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "service/process/signals.hpp"
 

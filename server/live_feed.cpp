@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "http/views/feed_view.hpp"
+#include "http/events/feed_view.hpp"
 
 namespace usher::cli {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "actors/market/market.hpp"
 #include "http/front/event_streams.hpp"
-#include "http/views/event_style.hpp"
+#include "http/events/event_style.hpp"
 #include "persistence/journal.hpp"
 #include "service/cluster/cluster_feed.hpp"
 #include "service/cluster/feed_names.hpp"

@@ -6,7 +6,7 @@
 #include "actors/market/core/options.hpp"
 #include "actors/market/ledger/reconciler.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
-#include "http/routes/context.hpp"
+#include "http/core/context.hpp"
 
 namespace usher::cli {
 

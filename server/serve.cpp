@@ -23,7 +23,7 @@
 #include "base/hex.hpp"
 #include "base/log/log.hpp"
 #include "config/facts.hpp"
-#include "http/routes/page.hpp"
+#include "http/page/page.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "persistence/rocksdb/unfinished_directory.hpp"
 #include "server/archive_options.hpp"

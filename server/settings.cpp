@@ -10,7 +10,7 @@
 #include "base/host_port.hpp"
 #include "base/hundredths.hpp"
 #include "config/formats.hpp"
-#include "http/requests/shows/seat_file.hpp"
+#include "http/shows/imports/seat_file.hpp"
 
 namespace usher::cli {
 

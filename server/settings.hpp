@@ -14,7 +14,7 @@
 #include "config/sizing.hpp"
 #include "http/front/event_streams.hpp"
 #include "http/front/front.hpp"
-#include "http/requests/options.hpp"
+#include "http/core/options.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "service/cluster.hpp"
 

@@ -7,7 +7,7 @@
 
 #include "actors/market/outbound/https_call.hpp"
 #include "config/config.hpp"
-#include "http/routes/routes.hpp"
+#include "http/routes.hpp"
 
 namespace usher::cli {
 

@@ -5,7 +5,7 @@
 #include "base/log/log.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
-#include "http/requests/error_codes.hpp"
+#include "http/core/error_codes.hpp"
 #include "server/settings.hpp"
 
 namespace usher::cli {

@@ -17,7 +17,7 @@ struct ErrorAnswer {
 };
 [[nodiscard]] ErrorAnswer answer_to(Failure failure);
 // One of the four that the runtime itself says (rejections). Any other is the application's to
-// answer (the shop's: http/views/problem.cpp); here it is 409 with its name, which is the
+// answer (the shop's: http/core/problem.cpp); here it is 409 with its name, which is the
 // application's as well.
 [[nodiscard]] ErrorAnswer answer_to_runtimes(Rejection rejection, std::string_view name);
 

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/listings/listings.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/listings.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/wiring/all_aggregates.hpp"

@@ -3,7 +3,7 @@
 #include <doctest/doctest.h>
 
 #include "actors/market/core/hosting.hpp"
-#include "actors/market/listings/listings.hpp"
+#include "actors/market/tickets/listings.hpp"
 #include "actors/runtime/projections/history.hpp"
 #include "tests/support/test_node.hpp"
 

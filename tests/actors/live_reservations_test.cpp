@@ -1,6 +1,6 @@
 // One buyer held 150 of 150 tickets in 0.3 s. The count that forbids it: exact under any
 // interleaving of claims, readings and ends, and never stale for anyone who has been answered.
-#include "actors/market/listings/live_reservations.hpp"
+#include "actors/market/tickets/live_reservations.hpp"
 
 #include <doctest/doctest.h>
 
@@ -9,7 +9,7 @@
 #include <future>
 #include <thread>
 
-#include "actors/market/listings/listings.hpp"
+#include "actors/market/tickets/listings.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace live_reservations_test {

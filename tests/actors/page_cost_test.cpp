@@ -11,7 +11,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
-#include "actors/market/listings/listings.hpp"
+#include "actors/market/tickets/listings.hpp"
 #include "actors/market/sales/sales.hpp"
 #include "actors/market/search/sale_scan.hpp"
 #include "actors/market/search/ticket_search.hpp"

@@ -4,7 +4,7 @@
 #include "actors/market/accounts/registration.hpp"
 #include "actors/market/admission/resale.hpp"
 #include "actors/market/customers/closing.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_access.hpp"

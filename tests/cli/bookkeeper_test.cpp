@@ -7,7 +7,7 @@
 
 #include "actors/market/ledger/payouts.hpp"
 #include "actors/market/sales/payment_service.hpp"
-#include "http/routes/ledger/overview.hpp"
+#include "http/ledger/overview.hpp"
 #include "tests/support/before_upgrade.hpp"
 #include "tests/support/test_node.hpp"
 

@@ -1,4 +1,4 @@
-#include "actors/market/domain/accounts/organisation.hpp"
+#include "actors/market/domain/organisations/organisation.hpp"
 
 #include <doctest/doctest.h>
 

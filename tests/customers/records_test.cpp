@@ -1,8 +1,8 @@
 // The bytes of mail, audit entries and waiting room visits never change.
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/accounts/audit_entry.hpp"
-#include "actors/market/domain/accounts/identity.hpp"
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/identity/identity.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/domain/shows/waiting_room.hpp"
 #include "tests/support/golden.hpp"
 #include "tests/support/source_folder.hpp"

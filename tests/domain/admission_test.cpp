@@ -1,8 +1,8 @@
 // The ticket after its sale (T3 to T6), signing keys and staff links.
 #include <doctest/doctest.h>
 
-#include "actors/market/domain/tickets/door_staff.hpp"
-#include "actors/market/domain/tickets/ticket_keys.hpp"
+#include "actors/market/domain/admission/door_staff.hpp"
+#include "actors/market/domain/admission/ticket_keys.hpp"
 
 namespace admission_test {
 

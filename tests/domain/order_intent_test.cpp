@@ -1,7 +1,7 @@
 // Intents, refunds, disputes and payouts of one order (O6, O7).
 #include <doctest/doctest.h>
 
-#include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/domain/ledger/seller.hpp"
 #include "tests/domain/order_examples.hpp"
 
 namespace order_intent_test {

@@ -1,8 +1,8 @@
 // What a payee's actor does with the payee's balance, and the shop's own books.
 #include <doctest/doctest.h>
 
-#include "actors/market/domain/sales/seller.hpp"
-#include "actors/market/domain/sales/treasury.hpp"
+#include "actors/market/domain/ledger/seller.hpp"
+#include "actors/market/domain/ledger/treasury.hpp"
 
 namespace payouts_test {
 

@@ -7,7 +7,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/domain/accounts/account.hpp"
-#include "actors/market/listings/question_codec.hpp"
+#include "actors/market/tickets/question_codec.hpp"
 #include "actors/runtime/routing/ask_frames.hpp"
 #include "tests/fuzz/target.hpp"
 

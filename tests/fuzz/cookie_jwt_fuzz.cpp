@@ -7,7 +7,7 @@
 #include <cstdlib>
 
 #include "http/front/base64.hpp"
-#include "http/requests/auth.hpp"
+#include "http/core/auth.hpp"
 #include "tests/fuzz/target.hpp"
 
 namespace cookie_jwt_fuzz {

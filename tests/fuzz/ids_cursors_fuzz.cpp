@@ -7,8 +7,8 @@
 #include "http/front/ascii.hpp"
 #include "http/front/public_event.hpp"
 #include "http/front/text.hpp"
-#include "http/routes/listing.hpp"
-#include "http/views/conditional.hpp"
+#include "http/core/listing.hpp"
+#include "http/core/conditional.hpp"
 #include "tests/fuzz/target.hpp"
 
 namespace ids_cursors_fuzz {

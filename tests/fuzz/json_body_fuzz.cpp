@@ -3,10 +3,10 @@
 #include <cstdlib>
 
 #include "http/front/text.hpp"
-#include "http/requests/error_codes.hpp"
-#include "http/requests/order_request.hpp"
-#include "http/requests/refund_request.hpp"
-#include "http/requests/validation.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/sales/order_request.hpp"
+#include "http/sales/refund_request.hpp"
+#include "http/core/validation.hpp"
 #include "tests/fuzz/target.hpp"
 
 namespace json_body_fuzz {

@@ -7,9 +7,9 @@
 #include "actors/market/baskets/gift_card_code.hpp"
 #include "base/text.hpp"
 #include "http/front/text.hpp"
-#include "http/requests/baskets/basket_forms.hpp"
-#include "http/requests/office_forms.hpp"
-#include "http/requests/order_additions.hpp"
+#include "http/baskets/basket_forms.hpp"
+#include "http/core/office_forms.hpp"
+#include "http/sales/order_additions.hpp"
 #include "tests/fuzz/target.hpp"
 
 namespace office_forms_fuzz {

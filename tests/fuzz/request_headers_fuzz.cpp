@@ -15,9 +15,9 @@
 #include "http/front/json_body.hpp"
 #include "http/front/public_event.hpp"
 #include "http/front/stream_answer.hpp"
-#include "http/requests/auth.hpp"
-#include "http/requests/cross_origin.hpp"
-#include "http/requests/idempotency.hpp"
+#include "http/core/auth.hpp"
+#include "http/core/cross_origin.hpp"
+#include "http/core/idempotency.hpp"
 #include "tests/fuzz/target.hpp"
 #include "tests/fuzz/text_reference.hpp"
 

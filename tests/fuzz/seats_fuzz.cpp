@@ -10,10 +10,10 @@
 #include "actors/market/shows/seating/seat_picker.hpp"
 #include "actors/market/venues/venue_service.hpp"
 #include "http/front/text.hpp"
-#include "http/requests/shows/json_tree.hpp"
-#include "http/requests/shows/seat_import.hpp"
-#include "http/requests/shows/show_form.hpp"
-#include "http/requests/sites.hpp"
+#include "http/shows/imports/json_tree.hpp"
+#include "http/shows/imports/seat_import.hpp"
+#include "http/shows/show_form.hpp"
+#include "http/venues/sites.hpp"
 #include "tests/fuzz/target.hpp"
 
 namespace seats_fuzz {

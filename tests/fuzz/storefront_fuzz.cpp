@@ -7,10 +7,10 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/domain/colour.hpp"
 #include "base/phrase.hpp"
-#include "http/requests/office_forms.hpp"
-#include "http/requests/shows/picture_import.hpp"
-#include "http/views/page_parts.hpp"
-#include "http/views/shows/description_html.hpp"
+#include "http/core/office_forms.hpp"
+#include "http/shows/imports/picture_import.hpp"
+#include "http/page/page_parts.hpp"
+#include "http/shows/description_html.hpp"
 #include "tests/fuzz/target.hpp"
 
 namespace storefront_fuzz {

@@ -1,4 +1,4 @@
-#include "http/requests/allowances.hpp"
+#include "http/core/allowances.hpp"
 
 #include <doctest/doctest.h>
 

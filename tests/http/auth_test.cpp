@@ -1,5 +1,5 @@
 // Sessions: what is signed, what is refused, and the cookies byte for byte.
-#include "http/requests/auth.hpp"
+#include "http/core/auth.hpp"
 
 #include <doctest/doctest.h>
 #include <jwt.h>
@@ -9,7 +9,7 @@
 #include <cstdlib>
 
 #include "http/front/base64.hpp"
-#include "http/requests/token_cache.hpp"
+#include "http/core/token_cache.hpp"
 
 namespace auth_test {
 

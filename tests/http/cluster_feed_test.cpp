@@ -3,7 +3,7 @@
 #include "service/cluster/cluster_feed.hpp"
 
 #include "actors/market/domain/ids.hpp"
-#include "http/requests/auth.hpp"
+#include "http/core/auth.hpp"
 #include "service/cluster/feed_names.hpp"
 #include "tests/support/api_client.hpp"
 #include "tests/support/test_node.hpp"

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "actors/market/accounts/password.hpp"
-#include "http/requests/auth.hpp"
+#include "http/core/auth.hpp"
 
 namespace {
 

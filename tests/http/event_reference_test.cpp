@@ -7,7 +7,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/events/subject.hpp"
 #include "actors/market/events/subscription_log.hpp"
-#include "http/views/feed_view.hpp"
+#include "http/events/feed_view.hpp"
 #include "tests/support/api_client.hpp"
 #include "tests/support/dice.hpp"
 #include "tests/support/long_run.hpp"

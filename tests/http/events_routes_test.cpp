@@ -1,5 +1,5 @@
 // docs/reference/api.md: the events, who sees them, and the two ways to read them.
-#include "http/views/feed_view.hpp"
+#include "http/events/feed_view.hpp"
 #include "persistence/journal.hpp"
 #include "service/cluster/feed_names.hpp"
 #include "tests/support/api_client.hpp"

@@ -1,6 +1,6 @@
 // Access, validation and paging of the ledger's routes, over an empty ledger. tests/ledger follows
 // money through them.
-#include "http/routes/listing.hpp"
+#include "http/core/listing.hpp"
 #include "tests/support/api_client.hpp"
 #include "tests/support/before_upgrade.hpp"
 

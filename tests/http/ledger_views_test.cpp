@@ -1,11 +1,11 @@
 // Statements, the operator's ledger, its export, and sales.csv, from states that are written out.
 #include "actors/market/admission/admission_service.hpp"
-#include "http/views/admission_view.hpp"
-#include "http/views/ledger/ledger_text.hpp"
-#include "http/views/ledger/ledger_view.hpp"
-#include "http/views/ledger/statement_view.hpp"
-#include "http/views/sale_view.hpp"
-#include "http/views/shows/sales_csv.hpp"
+#include "http/admission/admission_view.hpp"
+#include "http/ledger/ledger_text.hpp"
+#include "http/ledger/ledger_view.hpp"
+#include "http/ledger/statement_view.hpp"
+#include "http/sales/sale_view.hpp"
+#include "http/shows/sales_csv.hpp"
 #include "tests/support/api_client.hpp"
 
 namespace ledger_views_test {

@@ -6,9 +6,9 @@
 #include <set>
 #include <sstream>
 
-#include "http/requests/error_codes.hpp"
-#include "http/routes/page.hpp"
-#include "http/routes/page_head.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/page/page.hpp"
+#include "http/page/page_head.hpp"
 #include "tests/support/api_client.hpp"
 #include "tests/support/source_folder.hpp"
 
@@ -387,8 +387,8 @@ TEST_CASE("docs/openapi.yaml explains every code, each once, and no other") {
   // Read, not listed: a list could leave one out.
   const std::regex a_code{R"re(ErrorCode (\w+)\{("?)([\w:]+)"?\};)re"};
   for (const std::string header :
-       {"http/front/error_codes.hpp", "service/error_codes.hpp", "http/requests/error_codes.hpp",
-        "http/requests/subscription_codes.hpp"}) {
+       {"http/front/error_codes.hpp", "service/error_codes.hpp", "http/core/error_codes.hpp",
+        "http/events/subscription_codes.hpp"}) {
     std::ifstream file{testing::source_folder() / header};
     for (std::string line; std::getline(file, line);) {
       if (line.find("constexpr ErrorCode") == std::string::npos) continue;

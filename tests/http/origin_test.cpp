@@ -1,5 +1,5 @@
 // A form on somebody else's page signed visitors out, and in as whom it liked.
-#include "http/requests/origin.hpp"
+#include "http/core/origin.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // How a route's task runs beside its connection.
-#include "http/routes/reply.hpp"
+#include "http/core/reply.hpp"
 
 #include <doctest/doctest.h>
 

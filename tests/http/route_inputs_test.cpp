@@ -1,7 +1,7 @@
 // What the declaration of a route does before its handler runs.
 #include <doctest/doctest.h>
 
-#include "http/routes/inputs.hpp"
+#include "http/core/inputs.hpp"
 #include "tests/support/api_client.hpp"
 
 namespace usher::http::route_inputs_test {

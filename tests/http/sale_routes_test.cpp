@@ -2,11 +2,11 @@
 // service, so a request that passes gets 503; web/e2e/payments follows such requests to their end.
 #include "actors/market/sales/decline_limit.hpp"
 #include "actors/runtime/codec/forms.hpp"
-#include "http/requests/idempotency.hpp"
-#include "http/requests/reason.hpp"
-#include "http/views/export_view.hpp"
-#include "http/views/page_view.hpp"
-#include "http/views/sale_view.hpp"
+#include "http/core/idempotency.hpp"
+#include "http/core/reason.hpp"
+#include "http/events/export_view.hpp"
+#include "http/page/page_view.hpp"
+#include "http/sales/sale_view.hpp"
 #include "tests/support/api_client.hpp"
 
 namespace sale_routes_test {

@@ -1,5 +1,5 @@
 // A sign-out ends its account's tokens, wherever they are held; ids without an account keep theirs.
-#include "http/requests/validation.hpp"
+#include "http/core/validation.hpp"
 #include "tests/support/api_client.hpp"
 
 namespace sessions_test {

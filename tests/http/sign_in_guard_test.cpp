@@ -1,5 +1,5 @@
 // 600 guesses a minute were let through for one address, and any number for one account.
-#include "http/requests/sign_in_guard.hpp"
+#include "http/accounts/sign_in_guard.hpp"
 
 #include <doctest/doctest.h>
 

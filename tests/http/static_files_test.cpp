@@ -10,7 +10,7 @@
 #include <fstream>
 
 #include "http/front/error_codes.hpp"
-#include "http/routes/page.hpp"
+#include "http/page/page.hpp"
 #include "tests/support/api_client.hpp"
 
 namespace usher::http::static_files_test {

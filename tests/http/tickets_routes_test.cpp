@@ -1,5 +1,5 @@
 // docs/reference/api.md, tickets.
-#include "http/requests/idempotency.hpp"
+#include "http/core/idempotency.hpp"
 #include "tests/support/api_client.hpp"
 
 namespace tickets_routes_test {

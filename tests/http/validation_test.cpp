@@ -1,11 +1,11 @@
 // The rules of request bodies: the valid, the invalid, and where one becomes the other.
-#include "http/requests/validation.hpp"
+#include "http/core/validation.hpp"
 
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "http/requests/error_codes.hpp"
+#include "http/core/error_codes.hpp"
 
 namespace validation_test {
 

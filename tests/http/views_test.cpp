@@ -4,10 +4,10 @@
 #include <nlohmann/json.hpp>
 
 #include "http/front/text.hpp"
-#include "http/requests/idempotency.hpp"
-#include "http/views/conditional.hpp"
-#include "http/views/json_views.hpp"
-#include "http/views/occasion_view.hpp"
+#include "http/core/idempotency.hpp"
+#include "http/core/conditional.hpp"
+#include "http/core/json_views.hpp"
+#include "http/shows/occasion_view.hpp"
 
 namespace views_test {
 

@@ -9,7 +9,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
-#include "actors/market/listings/listings.hpp"
+#include "actors/market/tickets/listings.hpp"
 #include "actors/market/search/sale_scan.hpp"
 #include "actors/market/search/search_page.hpp"
 #include "actors/runtime/projections/derivation.hpp"

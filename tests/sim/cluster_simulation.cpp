@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/listings/live_reservations.hpp"
+#include "actors/market/tickets/live_reservations.hpp"
 #include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/runtime/replication/replicator.hpp"
 #include "consensus/factory.hpp"

@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "http/routes/context.hpp"
+#include "http/core/context.hpp"
 #include "tests/support/fake_market.hpp"
 
 namespace usher::test {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 
 namespace usher {

@@ -32,7 +32,7 @@ TEST_CASE("standard output is written in one place, logs in another") {
 }
 
 TEST_CASE("includes follow the arrows") {
-  CHECK(directions("http/requests/auth.cpp", "actors/market/market.hpp").empty());
+  CHECK(directions("http/core/auth.cpp", "actors/market/market.hpp").empty());
   CHECK(directions("actors/market/sales/order_codec.cpp", "persistence/journal.hpp").empty());
   CHECK(directions("main.cpp", "http/front/router.hpp").empty());
   CHECK(directions("tests/http/auth_test.cpp", "tests/support/fake_market.hpp").empty());
@@ -41,7 +41,7 @@ TEST_CASE("includes follow the arrows") {
 TEST_CASE("the two applications see the runtime, not each other") {
   CHECK(directions("examples/blog/blog.hpp", "actors/runtime/application.hpp").empty());
   CHECK(directions("examples/blog/routes.cpp", "http/front/router.hpp").empty());
-  for (const std::string header : {"actors/market/market.hpp", "http/routes/routes.hpp",
+  for (const std::string header : {"actors/market/market.hpp", "http/routes.hpp",
                                    "server/settings.hpp", "config/config.hpp"})
     CHECK(directions("examples/blog/blog.hpp", header).size() == 1);
   CHECK(directions("examples/blog/model/blog.hpp", "actors/runtime/messages.hpp").size() == 1);
@@ -54,11 +54,11 @@ TEST_CASE("the two applications see the runtime, not each other") {
 
 TEST_CASE("what both applications' programs need knows neither") {
   for (const std::string path :
-       {"examples/blog/main.cpp", "server/serve.cpp", "http/routes/accounts/users.cpp"})
+       {"examples/blog/main.cpp", "server/serve.cpp", "http/accounts/users.cpp"})
     CHECK(directions(path, "service/serving.hpp").empty());
   for (const std::string header : {"actors/runtime/door.hpp", "http/front/front.hpp"})
     CHECK(directions("service/serving.hpp", header).empty());
-  for (const std::string header : {"actors/market/market.hpp", "http/requests/auth.hpp",
+  for (const std::string header : {"actors/market/market.hpp", "http/core/auth.hpp",
                                    "server/settings.hpp", "examples/blog/blog.hpp"})
     CHECK(directions("service/serving.hpp", header).size() == 1);
   for (const std::string path : {"actors/runtime/door.hpp", "http/front/front.hpp"})
@@ -69,7 +69,7 @@ TEST_CASE("the shop waits with tasks, and only other code with asio's awaitables
   for (const std::string header : {"service/ask.hpp", "http/front/await.hpp"}) {
     CAPTURE(header);
     for (const std::string path :
-         {"actors/market/sales/checkout.cpp", "http/routes/accounts/users.cpp", "server/serve.cpp"})
+         {"actors/market/sales/checkout.cpp", "http/accounts/users.cpp", "server/serve.cpp"})
       CHECK(directions(path, header).size() == 1);
     for (const std::string path : {"examples/blog/main.cpp", "service/cluster/cluster_routes.cpp"})
       CHECK(directions(path, header).empty());
@@ -109,22 +109,22 @@ TEST_CASE("an include against the arrows is named with its line") {
   CHECK_FALSE(
       directions("actors/market/sales/order_codec.cpp", "actors/market/market.hpp").empty());
   CHECK_FALSE(directions("config/config.cpp", "actors/market/domain/ids.hpp").empty());
-  CHECK_FALSE(directions("http/requests/auth.cpp", "actors/runtime/messages.hpp").empty());
-  CHECK_FALSE(directions("http/requests/auth.cpp", "tests/support/fake_market.hpp").empty());
+  CHECK_FALSE(directions("http/core/auth.cpp", "actors/runtime/messages.hpp").empty());
+  CHECK_FALSE(directions("http/core/auth.cpp", "tests/support/fake_market.hpp").empty());
   CHECK_FALSE(directions("http/front/front.cpp", "actors/market/market.hpp").empty());
-  CHECK_FALSE(directions("http/front/front.cpp", "http/routes/routes.hpp").empty());
-  CHECK_FALSE(directions("http/requests/auth.cpp", "http/views/problem.hpp").empty());
-  CHECK_FALSE(directions("http/views/problem.cpp", "http/routes/routes.hpp").empty());
+  CHECK_FALSE(directions("http/front/front.cpp", "http/routes.hpp").empty());
+  CHECK_FALSE(directions("http/core/auth.cpp", "http/core/problem.hpp").empty());
+  CHECK_FALSE(directions("http/core/problem.cpp", "http/routes.hpp").empty());
   CHECK_FALSE(directions("actors/domain_two/x.cpp", "http/front/message.hpp").empty());
   CHECK_FALSE(directions("elsewhere/x.cpp", "http/front/message.hpp").empty());
 }
 
 TEST_CASE("an include starts at the root") {
-  const std::set<std::string> paths = {"http/requests/auth.hpp"};
+  const std::set<std::string> paths = {"http/core/auth.hpp"};
   CHECK(includes_not_from_the_root(
-            {"http/requests/auth.cpp", "#include \"http/requests/auth.hpp\"\n"}, paths)
+            {"http/core/auth.cpp", "#include \"http/core/auth.hpp\"\n"}, paths)
             .empty());
-  CHECK(includes_not_from_the_root({"http/requests/auth.cpp", "#include \"auth.hpp\"\n"}, paths)
+  CHECK(includes_not_from_the_root({"http/core/auth.cpp", "#include \"auth.hpp\"\n"}, paths)
             .size() == 1);
 }
 
@@ -148,7 +148,7 @@ TEST_CASE("consensus sees nobody, and nobody sees which core runs") {
   CHECK(directions("consensus/solo.cpp", "base/hex.hpp").empty());
   CHECK_FALSE(directions("consensus/solo.cpp", "persistence/bytes.hpp").empty());
   CHECK_FALSE(directions("persistence/journal/journal.cpp", "consensus/types.hpp").empty());
-  CHECK_FALSE(directions("http/views/json_views.cpp", "consensus/types.hpp").empty());
+  CHECK_FALSE(directions("http/core/json_views.cpp", "consensus/types.hpp").empty());
   CHECK(cores("consensus/factory.cpp", "consensus/solo.hpp").empty());
   CHECK(cores("consensus/raft_core.cpp", "consensus/raft/core.h").empty());
   CHECK(cores("consensus/factory.cpp", "consensus/raft/core.h").size() == 1);

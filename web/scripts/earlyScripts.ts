@@ -1,5 +1,5 @@
 // Vite plugin: names each language's messages, and the pages at which buyers arrive, in index.html.
-// The node keeps the lines that a visitor needs (http/views/page_parts.hpp). Those scripts run before
+// The node keeps the lines that a visitor needs (http/page/page_parts.hpp). Those scripts run before
 // the first paint, so the first view waits for no second round of requests.
 import type { Plugin, Rolldown } from 'vite';
 

@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "actors/market/domain/accounts/account.hpp"
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/domain/shows/waiting_room.hpp"
 
 namespace usher {

@@ -1,7 +1,7 @@
 // The stored form of signing keys and staff links.
 #include "actors/market/core/codec_definitions.hpp"
-#include "actors/market/domain/tickets/door_staff.hpp"
-#include "actors/market/domain/tickets/ticket_keys.hpp"
+#include "actors/market/domain/admission/door_staff.hpp"
+#include "actors/market/domain/admission/ticket_keys.hpp"
 
 namespace usher {
 

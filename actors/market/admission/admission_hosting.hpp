@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/domain/tickets/door_staff.hpp"
-#include "actors/market/domain/tickets/ticket_keys.hpp"
+#include "actors/market/domain/admission/door_staff.hpp"
+#include "actors/market/domain/admission/ticket_keys.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {

@@ -8,7 +8,7 @@
 
 #include "actors/market/admission/key_ring.hpp"
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/tickets/door_staff.hpp"
+#include "actors/market/domain/admission/door_staff.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {

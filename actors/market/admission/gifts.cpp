@@ -7,7 +7,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/task_group.hpp"
 #include "actors/market/core/upgrade.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/order_access.hpp"
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/tickets/ticket_keys.hpp"
+#include "actors/market/domain/admission/ticket_keys.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher {

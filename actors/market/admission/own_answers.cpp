@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "actors/market/core/task_group.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher {
 namespace own_answers {

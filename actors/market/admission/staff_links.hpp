@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/tickets/door_staff.hpp"
+#include "actors/market/domain/admission/door_staff.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {

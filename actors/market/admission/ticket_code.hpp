@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "actors/market/domain/tickets/door_staff.hpp"
-#include "actors/market/domain/tickets/ticket_keys.hpp"
+#include "actors/market/domain/admission/door_staff.hpp"
+#include "actors/market/domain/admission/ticket_keys.hpp"
 
 namespace usher {
 

@@ -1,7 +1,7 @@
 #include "actors/market/admission/undo_admission.hpp"
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_service.hpp"
 

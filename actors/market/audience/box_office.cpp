@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "actors/market/audience/order_search.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/market.hpp"
 

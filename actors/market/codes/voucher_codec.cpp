@@ -2,7 +2,7 @@
 #include <set>
 
 #include "actors/market/core/codec_definitions.hpp"
-#include "actors/market/domain/shows/voucher.hpp"
+#include "actors/market/domain/codes/voucher.hpp"
 
 namespace usher {
 

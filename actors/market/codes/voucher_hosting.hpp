@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/domain/shows/voucher.hpp"
+#include "actors/market/domain/codes/voucher.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {

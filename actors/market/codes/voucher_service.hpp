@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/shows/voucher.hpp"
+#include "actors/market/domain/codes/voucher.hpp"
 
 namespace usher {
 

@@ -6,7 +6,7 @@
 #include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/events/service_token.hpp"
 #include "actors/market/domain/events/subscription.hpp"
-#include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/domain/ledger/seller.hpp"
 #include "actors/runtime/codec/versioned.hpp"
 
 namespace usher {

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "actors/market/domain/sales/order.hpp"
-#include "actors/market/domain/sales/seller.hpp"
-#include "actors/market/domain/sales/treasury.hpp"
+#include "actors/market/domain/ledger/seller.hpp"
+#include "actors/market/domain/ledger/treasury.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/runtime/hosting.hpp"
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "actors/market/core/answers.hpp"
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 
 namespace usher {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/domain/accounts/organisation.hpp"
+#include "actors/market/domain/organisations/organisation.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/accounts/organisation.hpp"
+#include "actors/market/domain/organisations/organisation.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {

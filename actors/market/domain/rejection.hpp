@@ -1,5 +1,5 @@
 // Every reason for which the domain says no. A rejection is a normal answer: nothing changed.
-// http/views/problem.cpp turns them into statuses and texts.
+// http/core/problem.cpp turns them into statuses and texts.
 #pragma once
 
 #include <cstdint>

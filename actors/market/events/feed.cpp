@@ -1,7 +1,7 @@
 #include "actors/market/events/feed.hpp"
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/listings/hidden_listings.hpp"
+#include "actors/market/tickets/hidden_listings.hpp"
 #include "persistence/record_mark.hpp"
 
 namespace usher {

@@ -12,7 +12,7 @@
 #include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/sales/order.hpp"
-#include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/domain/ledger/seller.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/runtime/answers.hpp"
 

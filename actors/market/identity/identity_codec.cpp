@@ -1,6 +1,6 @@
 // The stored form of the shop's identity and its files.
 #include "actors/market/core/codec_definitions.hpp"
-#include "actors/market/domain/accounts/identity.hpp"
+#include "actors/market/domain/identity/identity.hpp"
 
 namespace usher {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/domain/accounts/identity.hpp"
+#include "actors/market/domain/identity/identity.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {

@@ -6,7 +6,7 @@
 #include <mutex>
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/accounts/identity.hpp"
+#include "actors/market/domain/identity/identity.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {

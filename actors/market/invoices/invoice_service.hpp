@@ -5,7 +5,7 @@
 #include <string>
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/sales/invoicer.hpp"
+#include "actors/market/domain/invoices/invoicer.hpp"
 #include "actors/market/domain/sales/order.hpp"
 
 namespace usher {

@@ -1,6 +1,6 @@
 // The stored form of invoicers.
 #include "actors/market/core/codec_definitions.hpp"
-#include "actors/market/domain/sales/invoicer.hpp"
+#include "actors/market/domain/invoices/invoicer.hpp"
 
 namespace usher {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/domain/sales/invoicer.hpp"
+#include "actors/market/domain/invoices/invoicer.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {

@@ -7,8 +7,8 @@
 #include <string>
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/accounts/organisation.hpp"
-#include "actors/market/domain/sales/invoicer.hpp"
+#include "actors/market/domain/organisations/organisation.hpp"
+#include "actors/market/domain/invoices/invoicer.hpp"
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/market.hpp"
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/domain/ledger/seller.hpp"
 #include "actors/market/ledger/totals/month_totals.hpp"
 #include "actors/market/market.hpp"
 

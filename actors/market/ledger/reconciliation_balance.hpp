@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/domain/sales/treasury.hpp"
+#include "actors/market/domain/ledger/treasury.hpp"
 #include "actors/market/payments/gateway_admin.hpp"
 
 namespace usher {

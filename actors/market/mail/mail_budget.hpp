@@ -9,7 +9,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 
 namespace usher {
 

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/mail/mail_texts.hpp"
 #include "actors/market/mail/printed_tickets.hpp"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "actors/market/domain/accounts/identity.hpp"
+#include "actors/market/domain/identity/identity.hpp"
 #include "actors/market/mail/mail_texts.hpp"
 
 namespace usher {

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/mail/mail_budget.hpp"
 #include "actors/market/market.hpp"
 

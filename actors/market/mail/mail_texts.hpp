@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/domain/occasion.hpp"
 #include "actors/market/domain/sales/bank_account.hpp"
 #include "actors/market/domain/shows/show_message.hpp"

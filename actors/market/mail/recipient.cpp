@@ -4,7 +4,7 @@
 
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/organisations/organisation_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_access.hpp"

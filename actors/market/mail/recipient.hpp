@@ -5,7 +5,7 @@
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/domain/sales/contact.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/market.hpp"

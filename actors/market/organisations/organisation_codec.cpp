@@ -1,6 +1,6 @@
 // The stored form of organisations.
 #include "actors/market/core/codec_definitions.hpp"
-#include "actors/market/domain/accounts/organisation.hpp"
+#include "actors/market/domain/organisations/organisation.hpp"
 
 namespace usher {
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/domain/accounts/organisation.hpp"
+#include "actors/market/domain/organisations/organisation.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {

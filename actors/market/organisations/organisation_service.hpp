@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/accounts/organisation.hpp"
+#include "actors/market/domain/organisations/organisation.hpp"
 
 namespace usher {
 

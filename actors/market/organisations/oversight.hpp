@@ -8,7 +8,7 @@
 #include "actors/market/core/once.hpp"
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/accounts/audit_entry.hpp"
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {

@@ -4,7 +4,7 @@
 //   mail.add({.kind = MailKind::refund, .to = order.buyer, .about = id.hex(), ...});
 #pragma once
 
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {

@@ -1,6 +1,6 @@
 // The stored form of mail.
 #include "actors/market/core/codec_definitions.hpp"
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 
 namespace usher {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {

@@ -6,7 +6,7 @@
 #include <cstdint>
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher {

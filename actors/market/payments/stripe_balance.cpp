@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <initializer_list>
 
-#include "actors/market/domain/sales/treasury.hpp"
+#include "actors/market/domain/ledger/treasury.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
 
 namespace usher::stripe {

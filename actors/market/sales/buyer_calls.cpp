@@ -8,7 +8,7 @@
 #include "actors/market/core/local_reads.hpp"
 #include "actors/market/core/task_group.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"

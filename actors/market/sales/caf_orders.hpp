@@ -2,7 +2,7 @@
 #pragma once
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/listings/limited_reservations.hpp"
+#include "actors/market/tickets/limited_reservations.hpp"
 #include "actors/market/sales/caf_payments.hpp"
 #include "actors/market/sales/order_service.hpp"
 

@@ -7,7 +7,7 @@
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/decline_limit.hpp"

@@ -13,7 +13,7 @@
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/domain/shows/waiter.hpp"
-#include "actors/market/listings/buyer_limit.hpp"
+#include "actors/market/tickets/buyer_limit.hpp"
 
 namespace usher {
 namespace hold_query {

@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "actors/market/core/task.hpp"
-#include "actors/market/listings/hold_counts.hpp"
+#include "actors/market/tickets/hold_counts.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {

@@ -9,7 +9,7 @@
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/sales/order.hpp"
-#include "actors/market/domain/sales/seller.hpp"
+#include "actors/market/domain/ledger/seller.hpp"
 #include "actors/market/market.hpp"
 
 namespace usher {

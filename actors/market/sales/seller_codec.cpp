@@ -1,7 +1,7 @@
 // The stored form of sellers and of the treasury.
 #include "actors/market/core/codec_definitions.hpp"
-#include "actors/market/domain/sales/seller.hpp"
-#include "actors/market/domain/sales/treasury.hpp"
+#include "actors/market/domain/ledger/seller.hpp"
+#include "actors/market/domain/ledger/treasury.hpp"
 
 namespace usher {
 

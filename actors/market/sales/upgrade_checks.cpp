@@ -5,7 +5,7 @@
 
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/domain/sales/chain.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher {
 

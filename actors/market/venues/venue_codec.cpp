@@ -1,6 +1,6 @@
 // The stored form of venues.
 #include "actors/market/core/codec_definitions.hpp"
-#include "actors/market/domain/shows/venue.hpp"
+#include "actors/market/domain/venues/venue.hpp"
 
 namespace usher {
 

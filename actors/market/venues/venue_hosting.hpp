@@ -3,7 +3,7 @@
 
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/domain/shows/venue.hpp"
+#include "actors/market/domain/venues/venue.hpp"
 #include "actors/runtime/hosting.hpp"
 
 namespace usher {

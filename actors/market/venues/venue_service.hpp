@@ -7,7 +7,7 @@
 
 #include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/seat_marks.hpp"
-#include "actors/market/domain/shows/venue.hpp"
+#include "actors/market/domain/venues/venue.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
 

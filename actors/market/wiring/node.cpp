@@ -19,7 +19,7 @@
 #include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/mail/recipient.hpp"
 #include "actors/market/organisations/organisation_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"

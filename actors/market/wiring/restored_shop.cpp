@@ -4,7 +4,7 @@
 
 #include "actors/market/accounts/account_rewrite.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/domain/sales/treasury.hpp"
+#include "actors/market/domain/ledger/treasury.hpp"
 #include "actors/market/events/delivery/subscription_lists.hpp"
 #include "actors/market/events/subscription_log.hpp"
 #include "actors/market/events/subscription_rows.hpp"

@@ -11,7 +11,7 @@
 #include <thread>
 #include <utility>
 
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "base/invariant.hpp"
 #include "base/scheduler_threads.hpp"
 #include "bench/lab/client.hpp"

@@ -1,6 +1,6 @@
 #include "tests/explore/slot/crowd.hpp"
 
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/payment_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"

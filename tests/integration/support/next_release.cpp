@@ -48,4 +48,4 @@ struct Earlier<Ticket::State> : NewSchema<Ticket::State> {};
 
 }  // namespace usher
 
-#include "actors/market/listings/ticket_codec.cpp"
+#include "actors/market/tickets/ticket_codec.cpp"

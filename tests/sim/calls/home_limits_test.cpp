@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "actors/market/core/task_group.hpp"
-#include "actors/market/listings/hold_counts.hpp"
+#include "actors/market/tickets/hold_counts.hpp"
 #include "actors/market/mail/mail_budget.hpp"
 #include "actors/market/mail/mail_shards.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"

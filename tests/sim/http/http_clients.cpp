@@ -4,7 +4,7 @@
 #include <limits>
 #include <utility>
 
-#include "http/requests/auth.hpp"
+#include "http/core/auth.hpp"
 #include "tests/sim/describe.hpp"
 
 namespace usher::sim {

@@ -14,8 +14,8 @@
 
 #include "actors/market/market.hpp"
 #include "base/clock.hpp"
-#include "http/requests/options.hpp"
-#include "http/requests/session_versions.hpp"
+#include "http/core/options.hpp"
+#include "http/core/session_versions.hpp"
 #include "tests/sim/http/memory_front.hpp"
 #include "tests/sim/http/wire.hpp"
 #include "tests/sim/oracle.hpp"

@@ -8,7 +8,7 @@
 #include "actors/market/events/feed.hpp"
 #include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/node.hpp"
-#include "http/routes/sessions.hpp"
+#include "http/core/sessions.hpp"
 #include "persistence/journal.hpp"
 #include "persistence/memory_store.hpp"
 #include "tests/sim/describe.hpp"

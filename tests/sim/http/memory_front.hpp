@@ -9,8 +9,8 @@
 
 #include "http/front/net/front_state.hpp"
 #include "http/front/net/io_thread.hpp"
-#include "http/routes/context.hpp"
-#include "http/routes/routes.hpp"
+#include "http/core/context.hpp"
+#include "http/routes.hpp"
 #include "tests/sim/http/memory_connection.hpp"
 
 namespace usher::sim {

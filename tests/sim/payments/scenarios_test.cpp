@@ -5,7 +5,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/books.hpp"
 #include "actors/market/ledger/restore_wait.hpp"
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/sales/order_service.hpp"

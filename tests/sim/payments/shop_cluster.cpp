@@ -1,6 +1,6 @@
 #include "tests/sim/payments/shop_cluster.hpp"
 
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/runtime/replication/replicator.hpp"
 #include "consensus/factory.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 #include <variant>
 
-#include "actors/market/listings/ticket_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher::sim {
 namespace {

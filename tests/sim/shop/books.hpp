@@ -10,7 +10,7 @@
 #include <tuple>
 #include <vector>
 
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/domain/sales/ledger.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "tests/sim/shop/bank.hpp"

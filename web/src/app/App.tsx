@@ -38,7 +38,7 @@ const ListPage = early(list, 'ListPage');
 const EmbeddedShop = later(() => import('./EmbeddedShop'), 'EmbeddedShop');
 const LegalPage = later(() => import('./pages/LegalPage'), 'LegalPage');
 
-// The first pattern that fits wins. http/routes/page.cpp lists the same patterns in the same order.
+// The first pattern that fits wins. http/page/page.cpp lists the same patterns in the same order.
 const routes: Route[] = [
   ['/', 'buyer', ListPage, { rank: 1, label: msg`For sale`, icon: TicketIcon }],
   ['/tickets/new', 'organiser', later(selling, 'SellPage')],

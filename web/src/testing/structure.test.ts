@@ -56,7 +56,7 @@ test('api-types.ts is what docs/openapi.yaml says (npm run types)', async () => 
 test('the node knows every address of the page', () => {
   const page = readFileSync(join(src, 'app/App.tsx'), 'utf8');
   const routes = [...page.matchAll(/^ {2}\['(\/[^']*)', /gm)].map(([, pattern]) => pattern);
-  const node = readFileSync(resolve('../http/routes/page.cpp'), 'utf8');
+  const node = readFileSync(resolve('../http/page/page.cpp'), 'utf8');
   expect(routes.length).toBeGreaterThan(5);
   expect(routes.filter((pattern) => !node.includes(`"${pattern}"`))).toEqual([]);
 });

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/domain/accounts/identity.hpp"
+#include "actors/market/domain/identity/identity.hpp"
 
 namespace usher {
 

@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "actors/market/domain/sales/order.hpp"
-#include "actors/market/domain/shows/season.hpp"
-#include "actors/market/domain/shows/voucher.hpp"
+#include "actors/market/domain/venues/season.hpp"
+#include "actors/market/domain/codes/voucher.hpp"
 #include "actors/market/domain/shows/waiter.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/ledger/totals/show_sales.hpp"

@@ -12,7 +12,7 @@
 #include <set>
 #include <vector>
 
-#include "actors/market/domain/accounts/mail.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/shows/allocation/allocation_batch.hpp"
 
 namespace usher {

@@ -1,5 +1,5 @@
 // The rule is about the buyer, so it needs something of the buyer's that both have to write: the
-// door of his slot counts his live orders (actors/market/listings/live_reservations.hpp).
+// door of his slot counts his live orders (actors/market/tickets/live_reservations.hpp).
 #include "tests/explore/stage.hpp"
 
 namespace usher::explore::workbook::right::write_skew {

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/domain/shows/season.hpp"
+#include "actors/market/domain/venues/season.hpp"
 #include "tests/sim/shop/books.hpp"
 
 namespace usher::sim::shop::theatre {

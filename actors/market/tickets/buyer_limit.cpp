@@ -1,0 +1,282 @@
+#include "actors/market/tickets/buyer_limit.hpp"
+
+#include <algorithm>
+#include <caf/actor_system.hpp>
+#include <caf/event_based_actor.hpp>
+#include <caf/send.hpp>
+#include <deque>
+#include <limits>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "actors/market/core/codec.hpp"
+#include "actors/market/tickets/buyer_queries.hpp"
+#include "actors/market/tickets/listings.hpp"
+#include "actors/market/tickets/stored_holds.hpp"
+#include "actors/runtime/queries/remote_queries.hpp"
+#include "actors/runtime/steady_time.hpp"
+
+namespace usher::buyer_limit {
+
+// The actor's protocol.
+struct ClaimPlace {
+  UserId buyer;
+  OrderId order;
+  Epoch epoch = 0;
+  Callback<LiveReservations::Claim> done;
+};
+struct Conclude {
+  UserId buyer;
+  OrderId order;
+  LiveReservations::Outcome outcome = LiveReservations::Outcome::unknown;
+};
+struct Ended {
+  OrderId order;
+};
+struct Recount {
+  UserId buyer;
+  Callback<std::monostate> done;
+};
+struct BatchLoaded {
+  Answered<std::vector<std::vector<OrderId>>> orders;  // by buyer
+};
+struct CountHold {
+  CountedHold hold;
+  Callback<std::optional<HoldCount>> done;
+};
+struct CountsLoaded {
+  Answered<std::vector<CountedHold>> stored;
+};
+struct Message {
+  std::variant<ClaimPlace, Conclude, Ended, Recount, BatchLoaded, CountHold, CountsLoaded> body;
+};
+
+}  // namespace usher::buyer_limit
+
+CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::buyer_limit::Message)
+
+namespace usher {
+namespace buyer_limit {
+namespace {
+
+// A buyer is read from replicas that lag by no more than this.
+constexpr DurationMs replica_lag_ms_max = 1'000;
+
+template <class Body>
+void post(const caf::actor& to, Body body) {
+  caf::anon_send(to, Message{std::move(body)});
+}
+
+// How long no other node has admitted a reservation of this buyer. What the previous leader
+// admitted is decided before its deadline, and answered soon after that or never.
+DurationMs counted_here_ms(const Runtime& runtime, Slot buyer) {
+  if (!runtime.forwarding) return std::numeric_limits<DurationMs>::max();
+  if (runtime.epochs[runtime.shards.shard_of(buyer)] == 0) return 0;
+  return runtime.forwarding->steady_ms() - runtime.opened_ms -
+         2 * runtime.options.stalled_append_ms;
+}
+
+// Only a cluster node keeps running after an unknown outcome.
+std::function<DurationMs()> steady_time_of(const Runtime& runtime) {
+  if (!runtime.forwarding) return {};
+  return [&forwarding = *runtime.forwarding] { return forwarding.steady_ms(); };
+}
+
+class Counter {
+ public:
+  Counter(caf::event_based_actor* self, RemoteQueries& queries, std::size_t live_max,
+          DurationMs counted_ms)
+      : self_(self),
+        queries_(queries),
+        counted_ms_(counted_ms),
+        live_(live_max, BuyerLimit::remembered_buyers_max, std::bind_front(&Counter::load, this),
+              steady_time_of(queries.runtime())) {}
+
+  void on(ClaimPlace& claim) {
+    live_.claim(claim.buyer, claim.order, std::move(claim.done), claim.epoch);
+  }
+  void on(const Conclude& claim) {
+    if (claim.outcome != LiveReservations::Outcome::not_done && queries_.runtime().forwarding)
+      counts_.add({HolderKey::of(claim.buyer),
+                   HoldCount::in(queries_.runtime().shards.shard_of(claim.order.slot()), 0, 0)});
+    live_.conclude(claim.buyer, claim.order, claim.outcome);
+  }
+  void on(const Ended& ended) { live_.ended(ended.order); }
+
+  void on(Recount& recount) {
+    find_ended_orders(queries_, recount.buyer, live_.taken_by(recount.buyer),
+                      [to = caf::actor{self_}, done = std::move(recount.done)](
+                          const Answered<std::vector<OrderId>>& ended) {
+                        if (!ended) return done(std::unexpected(ended.error()));
+                        for (const OrderId& order : *ended) post(to, Ended{order});
+                        done(std::monostate{});
+                      });
+  }
+
+  // After a failure the queued buyers fail too, so that no wait is longer than one failed query.
+  void on(BatchLoaded& batch) {
+    const std::size_t count = std::exchange(loading_, 0);
+    if (!batch.orders) return fail_loads();
+    for (std::size_t i = 0; i < count; ++i, loads_.pop_front())
+      loads_.front().done(std::move((*batch.orders)[i]));
+    send_batch();
+  }
+
+  void on(const CountHold& request) {
+    load_counts_if_due(request.hold.holder);  // first, so that the load keeps this hold
+    counts_.add(request.hold);
+    request.done(count_of(request.hold.holder));
+  }
+  void on(const CountsLoaded& load) {
+    counts_.end_load(load.stored ? &*load.stored : nullptr, steady_ms(*self_));
+  }
+
+  void fail_loads() {
+    for (const Load& each : std::exchange(loads_, {})) each.done(std::nullopt);
+  }
+
+ private:
+  struct Load {
+    UserId buyer;
+    DurationMs lag_ms_max = 0;
+    LiveReservations::Loaded done;
+    HoldCount where;  // only its shards matter
+  };
+
+  [[nodiscard]] HoldCounts::Home home_of(HolderKey holder) const {
+    const Runtime& runtime = queries_.runtime();
+    const ShardNumber shard = runtime.shards.shard_of(holder.slot());
+    return {shard, runtime.epochs[shard]};
+  }
+
+  [[nodiscard]] std::optional<HoldCount> count_of(HolderKey holder) const {
+    if (!all_nodes_read_release_0_5()) return std::nullopt;
+    return counts_.find(holder, home_of(holder));
+  }
+
+  // The counts are loaded once the previous leader's orders are certain to be stored.
+  void load_counts_if_due(HolderKey holder) {
+    const Runtime& runtime = queries_.runtime();
+    if (!all_nodes_read_release_0_5() || !counts_.needs_load(home_of(holder), steady_ms(*self_)))
+      return;
+    const std::vector<Epoch> epochs(runtime.epochs.begin(), runtime.epochs.end());
+    if (counted_here_ms(runtime, holder.slot()) <= 0) return;
+    // An order outlives its deadline while its payment is open, and the nodes' clocks differ.
+    constexpr DurationMs margin_ms = 3'600'000;
+    counts_.begin_load(epochs);
+    stored_holds(queries_, epochs, runtime.clock.now_ms() - counted_ms_ - margin_ms)
+        .start(
+            [to = caf::actor{self_}](auto stored) { post(to, CountsLoaded{std::move(stored)}); });
+  }
+
+  // In a sale nearly every buyer is new, so this must be cheap. All orders of the buyer are older
+  // than both `quiet_ms` and counted_here_ms(), so a replica that lags by less has them. An end
+  // that it lacks is found by Recount before the buyer is refused.
+  void load(const UserId& buyer, DurationMs quiet_ms, LiveReservations::Loaded done) {
+    const Runtime& runtime = queries_.runtime();
+    HoldCount where{.shards = ~std::uint64_t{0}};
+    if (runtime.forwarding) {
+      const HolderKey holder = HolderKey::of(buyer);
+      load_counts_if_due(holder);
+      where = count_of(holder).value_or(where);
+    }
+    if (where.shards == 0) return done(std::vector<OrderId>{});
+    const DurationMs lag_ms =
+        std::min({quiet_ms, counted_here_ms(runtime, slot_of_buyer(buyer)), replica_lag_ms_max});
+    std::optional<std::vector<OrderId>> in_memory;
+    contained(runtime, "reading a buyer's orders", [&] {
+      if (queries_.holds_all() && queries_.door().may_peek(lag_ms))
+        in_memory = live_orders_of(runtime.journal, buyer, Reach::memory);
+    });
+    if (in_memory && queries_.holds_all()) return done(std::move(in_memory));
+    loads_.push_back({buyer, lag_ms, std::move(done), where});
+    send_batch();
+  }
+
+  // One query at a time: buyers who arrive meanwhile share the next.
+  void send_batch() {
+    if (loading_ > 0 || loads_.empty()) return;
+    loading_ = std::min(loads_.size(), BuyerLimit::buyers_per_query_max);
+    std::vector<UserId> buyers;
+    HoldCount where;
+    DurationMs lag_ms = replica_lag_ms_max;
+    for (std::size_t i = 0; i < loading_; ++i) {
+      buyers.push_back(loads_[i].buyer);
+      where += loads_[i].where;
+      lag_ms = std::min(lag_ms, loads_[i].lag_ms_max);
+    }
+    const ShardSet shards = where.shards_among(queries_.runtime().shards.count());
+    find_live_orders(queries_, buyers, shards, lag_ms, [to = caf::actor{self_}](auto orders) {
+      post(to, BatchLoaded{std::move(orders)});
+    });
+  }
+
+  caf::event_based_actor* self_;
+  RemoteQueries& queries_;
+  const DurationMs counted_ms_;
+  HoldCounts counts_;
+  LiveReservations live_;
+  std::deque<Load> loads_;
+  std::size_t loading_ = 0;  // the first of loads_ are in the running query
+};
+
+caf::behavior counter_actor(caf::event_based_actor* self, RemoteQueries* queries,
+                            std::size_t live_max, DurationMs counted_ms) {
+  needs_a_restart(self, queries->runtime(), "the reservation limit");
+  const auto counter = std::make_shared<Counter>(self, *queries, live_max, counted_ms);
+  return {
+      [counter](Message& message) {
+        std::visit([&](auto& body) { counter->on(body); }, message.body);
+      },
+      [counter, self](Stop) {
+        counter->fail_loads();
+        self->quit();
+        return Stopped{};
+      },
+  };
+}
+
+}  // namespace
+}  // namespace buyer_limit
+
+BuyerLimit::BuyerLimit(caf::actor_system& system, RemoteQueries& queries, std::size_t live_max,
+                       DurationMs counted_ms)
+    : queries_(queries),
+      is_on_(live_max > 0),
+      actor_(system.spawn<caf::lazy_init>(buyer_limit::counter_actor, &queries, live_max,
+                                          counted_ms)) {
+  define_buyer_queries(queries);
+  define_stored_holds(queries);
+}
+
+void BuyerLimit::claim(const UserId& buyer, const OrderId& order,
+                       std::function<void(LiveReservations::Claim)> then, Epoch epoch) const {
+  using Verdict = LiveReservations::Claim;
+  auto done = exactly_once<Verdict>(queries_.runtime(),
+                                    [then = std::move(then)](const Answered<Verdict>& verdict) {
+                                      then(verdict.value_or(Verdict::unavailable));
+                                    });
+  buyer_limit::post(actor_, buyer_limit::ClaimPlace{buyer, order, epoch, std::move(done)});
+}
+
+void BuyerLimit::conclude(const UserId& buyer, const OrderId& order,
+                          LiveReservations::Outcome outcome) const {
+  buyer_limit::post(actor_, buyer_limit::Conclude{buyer, order, outcome});
+}
+
+void BuyerLimit::ended(const OrderId& order) const {
+  buyer_limit::post(actor_, buyer_limit::Ended{order});
+}
+
+void BuyerLimit::recount(const UserId& buyer, Callback<std::monostate> done) const {
+  buyer_limit::post(actor_,
+                    buyer_limit::Recount{buyer, exactly_once(queries_.runtime(), std::move(done))});
+}
+
+void BuyerLimit::count(const CountedHold& hold, Callback<std::optional<HoldCount>> done) const {
+  buyer_limit::post(
+      actor_, buyer_limit::CountHold{hold, exactly_once(queries_.runtime(), std::move(done))});
+}
+
+}  // namespace usher

@@ -1,0 +1,83 @@
+#include "http/admission/access.hpp"
+
+#include <array>
+
+#include "actors/market/accounts/account_service.hpp"
+#include "actors/market/core/codec.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
+#include "base/text.hpp"
+#include "http/front/text.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/core/validation.hpp"
+#include "http/accounts/access.hpp"
+#include "http/core/preconditions.hpp"
+#include "http/core/problem.hpp"
+
+namespace usher::http {
+
+Task<Seen<Ticket>> amend_ticket(Context& context, TicketId id, Ticket::Command command,
+                                std::optional<Version> if_version) {
+  if (!all_nodes_read_payment_terms())
+    return answered<Seen<Ticket>>(failed_with(Failure::unavailable));
+  return context.market.tickets.ask(id, std::move(command), {context.deadline(), if_version});
+}
+
+RouteTask<Seen<Ticket>> amend_as_asked(Context& context, const Request& request, TicketId id,
+                                       Ticket::Command command) {
+  const auto version =
+      co_await required_version<Ticket>(context, request, context.market.tickets, id);
+  co_return co_await amend_ticket(context, id, std::move(command), version);
+}
+
+Task<Seen<TicketKeys>> ticket_keys(Context& context, bool may_be_cached) {
+  return context.market.admission.keys().get(may_be_cached, context.deadline());
+}
+
+Task<Seen<TicketKeys>> signing_keys(Context& context) {
+  return context.market.admission.keys().get(/*may_be_cached=*/true, context.deadline());
+}
+
+RouteTask<Seen<Account>> account_named_in(Context& context, const JsonValue& body) {
+  const std::string email = body.as_text("email").value_or("");
+  Complaints complaints{complaint_of(code::invalid_email, phrase("Email must be valid"), "email")};
+  if (!is_email(email)) co_return std::unexpected{problem(complaints)};
+  // In the order that sign-in tries them.
+  const std::array<Email, 2> names{former_account_name(email), account_name(email)};
+  for (const Email& name : names) {
+    const auto account = co_await attempt(account_named(context, name));
+    if (account && account->state.is_active())
+      co_return Seen<Account>{account->version,
+                              std::make_shared<const Account::State>(account->state)};
+    if (!account && !is(account.error(), Rejection::not_found))
+      co_return std::unexpected{problem(account.error())};
+  }
+  complaints[0] =
+      complaint_of(code::unknown_account, phrase("No account has this email address"), "email");
+  co_return std::unexpected{problem(complaints)};
+}
+
+RouteTask<> outlast_admission_caches() { return pause_for(AdmissionService::lag_ms_max); }
+
+Response invalid_admission_field(std::string field, const Phrase& rule) {
+  Phrase message = phrase("{0} must be {1}", field, rule);
+  return field_error(code::invalid_parameter, std::move(message), std::move(field));
+}
+
+std::expected<std::string, Response> door_label_in(const JsonValue& body,
+                                                   const std::string& field) {
+  constexpr std::size_t label_length_max = 60;
+  const auto text = body.as_text(field);
+  if (text && count_code_points(*text) <= label_length_max &&
+      (text->empty() || !fault_of_line(*text)))
+    return *text;
+  return std::unexpected{invalid_admission_field(
+      field, phrase("one line of at most {0} characters", label_length_max))};
+}
+
+void add_admission_routes(Routes& routes) {
+  add_pass_routes(routes);
+  add_check_in_routes(routes);
+  add_door_credential_routes(routes);
+}
+
+}  // namespace usher::http

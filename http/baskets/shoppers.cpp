@@ -1,0 +1,59 @@
+#include "http/baskets/shoppers.hpp"
+
+#include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/admission/guest_links.hpp"
+#include "actors/market/organisations/membership.hpp"
+#include "http/front/bearer.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/core/office_forms.hpp"
+#include "http/shows/form_reader.hpp"
+#include "http/sales/placing.hpp"
+#include "http/core/sessions.hpp"
+#include "http/core/problem.hpp"
+
+namespace usher::http {
+
+RouteTask<Principal> buyer_or_staff(Context& context, const Request& request) {
+  if (!has_kind(bearer_token(request).value_or(""), TokenKind::visitor))
+    co_return co_await user_or_key(context, request);
+  const auto visitor = co_await user_or_visitor(context, request);
+  co_return Principal{visitor.user};
+}
+
+RouteTask<Shopper> shopper_of(Context& context, const JsonValue& body, Principal caller,
+                              UserId seller) {
+  Shopper shopper;
+  if (const auto payment = body.find("payment"); payment && !FormReader::is_blank(*payment)) {
+    shopper.is_staff = true;
+    co_await authorise(context.call_by(caller), Action::sell_at_counter, seller);
+    shopper.contact = co_await read_contact(body);
+    co_await refuse_address(context, seller, shopper.contact);
+  } else if (!caller.user) {
+    co_return std::unexpected{not_authorized()};
+  } else if (is_visitor(*caller.user)) {
+    shopper.contact = co_await read_guest(body);
+  } else {
+    FormReader form{body, code::invalid_contact};
+    form.refuse_given({"name", "email", "address", "taxId", "country"},
+                      phrase("can only be given by a guest or the box office"));
+    shopper.account = co_await form.finish(caller.user);
+  }
+  co_return shopper;
+}
+
+RouteTask<std::string> token_for(Context& context, const Shopper& shopper, OrderId order) {
+  if (shopper.is_staff || shopper.account) co_return std::string{};
+  const auto token = co_await attempt(guest_token(context.call_by({}), {order, 0}));
+  if (!token) co_return std::unexpected{problem(failed_with(Failure::unknown).error())};
+  co_return *token;
+}
+
+RouteTask<bool> is_staff_of(Context& context, const Request& request, UserId seller) {
+  const auto caller = co_await attempt(user_or_key(context, request));
+  if (!caller) co_return false;
+  const auto allowed =
+      co_await attempt(authorise(context.call_by(*caller), Action::sell_at_counter, seller));
+  co_return allowed.has_value();
+}
+
+}  // namespace usher::http

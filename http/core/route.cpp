@@ -1,0 +1,41 @@
+#include "http/core/route.hpp"
+
+#include "http/front/errors.hpp"
+#include "http/accounts/operators.hpp"
+#include "http/core/context.hpp"
+#include "http/core/partial_lists.hpp"
+
+namespace usher::http {
+namespace {
+
+Reply reply_with(Response response) { co_return response; }
+
+}  // namespace
+
+std::expected<void, Response> route_detail::refuse_unknown(const KnownInput& known,
+                                                           const Context& context,
+                                                           const Request& request) {
+  // The course's contract ignores other fields and parameters.
+  if (context.options.pages.any_parameters || (request.query.empty() && request.body.empty()))
+    return {};
+  const bool takes_reason = request.pattern.starts_with("/api/admin/") ||
+                            request.headers.find(role_header).has_value() ||
+                            has_operator_token(context.options.auth, request);
+  auto complaints = known.complaints_about(request, context.options.body, takes_reason);
+  if (complaints.empty()) return {};
+  return std::unexpected{problem(std::move(complaints))};
+}
+
+Reply Route::operator()(Context& context, const Request& request) const {
+  if (guard_.refusal)
+    if (auto refusal = guard_.refusal(context, request)) return reply_with(*std::move(refusal));
+  if (run_) {
+    auto known = route_detail::refuse_unknown(known_, context, request);
+    return known ? run_(context, request) : reply_with(std::move(known.error()));
+  }
+  if (may_be_partial_ && context.services.partial_reads)
+    return marked_if_partial(context, request, run_with_inputs_(context, request, known_));
+  return run_with_inputs_(context, request, known_);
+}
+
+}  // namespace usher::http

@@ -1,0 +1,19 @@
+// The query parameters and body fields that docs/openapi.yaml gives each operation. The build
+// compiles them into the server, which refuses all others (http/core/known_input.hpp).
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace usher::http {
+
+// A JSON object with members such as
+//
+//   "PUT /api/shows/:": {"query": {"limit": true}, "body": {"title": true, "=id": true}}
+//
+// A field is an object of its own fields, or of its elements' fields. It is `true` if its content
+// is not described by names. A name with `=` is read-only: a client may send it back, to no effect.
+// Throws YAML::Exception if the text is not an OpenAPI description, which fails the build.
+[[nodiscard]] std::string described_inputs(std::string_view description);
+
+}  // namespace usher::http

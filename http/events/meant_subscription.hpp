@@ -1,0 +1,60 @@
+// Which subscription a request is about, and whether whoever asks may have to do with it.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "http/events/services.hpp"
+
+namespace usher::http {
+
+// How the subscription stands; nullopt: there is none.
+using Known = std::optional<Seen<Subscription>>;
+
+// Whose subscription is meant, and who asks.
+struct Meant {
+  SubscriptionId id;
+  Caller caller;
+  std::optional<Known> known = std::nullopt;  // once somebody has looked
+};
+
+// Looks, unless that was done.
+RouteTask<> look_once(Context& context, Meant& meant);
+
+// Whether who may see `granted` may have all that a subscription still hands out.
+[[nodiscard]] bool reaches(const std::vector<std::string>& granted,
+                           const Subscription::State& subscription);
+[[nodiscard]] Response beyond_reach();
+
+// A service has its own names; the operator reaches those of others by ?service=. `parameter`: one
+// more that the request may have.
+RouteTask<Meant> meant_by(Context& context, const Request& request,
+                          std::string_view parameter = {});
+
+// The same, and the object that the request brings, of these fields.
+struct Told : Meant {
+  JsonValue body;
+};
+RouteTask<Told> told_by(Context& context, const Request& request,
+                        std::vector<std::string_view> fields);
+
+// These two as inputs of a route.
+inline RouteTask<Meant> subscription_in_path(Context& context, const Request& request) {
+  return meant_by(context, request);
+}
+[[nodiscard]] inline auto subscription_with(std::initializer_list<std::string_view> names) {
+  return [fields = std::vector(names)](Context& context, const Request& request) {
+    return told_by(context, request, fields);
+  };
+}
+
+// 204, or why not.
+template <class A>
+Reply tell(Context& context, const SubscriptionId& id, typename A::Command command) {
+  co_await context.market.subscriptions.ask(id, std::move(command), context.ask_options());
+  co_return no_content();
+}
+
+}  // namespace usher::http

@@ -1,0 +1,15 @@
+// The shapes and texts of a pretix seating plan.
+#pragma once
+
+#include <vector>
+
+#include "actors/market/shows/seating/seat_plan.hpp"
+#include "http/shows/imports/json_tree.hpp"
+
+namespace usher::http {
+
+// In the coordinates of its zone. A text that stands apart from the middle of its shape becomes a
+// label of its own. A shape without a size gives nothing. The error has no line number.
+[[nodiscard]] std::expected<std::vector<PlanArea<double>>, Phrase> areas_in(const JsonNode& area);
+
+}  // namespace usher::http

@@ -1,0 +1,118 @@
+// Held seats, and wheelchair, companion and unsold places, of a show or of all dates of a
+// production.
+#include <algorithm>
+#include <utility>
+
+#include "http/front/json.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/shows/imports/cells.hpp"
+#include "http/core/inputs.hpp"
+#include "http/shows/show_access.hpp"
+#include "http/core/problem.hpp"
+#include "http/shows/seat_view.hpp"
+
+namespace usher::http {
+namespace mark_routes {
+namespace {
+
+constexpr std::size_t marked_at_once_max = 2'000;
+
+enum class Marking { hold, release, kind };
+
+Validated<Show::MarkSeats> read_marking(Marking marking, const JsonValue& body,
+                                        const FoundShow& show) {
+  const auto refused = [](Phrase message, std::string field) {
+    return std::unexpected{
+        Complaints{complaint_of(code::invalid_seats, std::move(message), std::move(field))}};
+  };
+  const auto list = body.list_of("ticketIds");
+  if (list.empty() || list.size() > marked_at_once_max)
+    return refused(phrase("TicketIds must be a list of 1 to {0} seats", marked_at_once_max),
+                   "ticketIds");
+  Show::MarkSeats command{show.state->seller, {}, {}, {}};
+  for (const JsonValue& node : list) {
+    const auto ticket = TicketId::parse(node.text);
+    const auto seat = ticket ? place_of(show.id, *ticket) : std::nullopt;
+    if (!seat || *seat >= show.state->plan.places())
+      return refused(phrase("{0} is not a seat of this seating plan", quoted_cell(node.text)),
+                     "ticketIds[" + std::to_string(command.seats.size()) + ']');
+    command.seats.push_back(*seat);
+  }
+  if (marking != Marking::kind) {
+    command.is_held = marking == Marking::hold;
+    return command;
+  }
+  if (!body.text_of("kind").empty()) command.kind = read_seat_kind(body.text_of("kind"));
+  if (!command.kind)
+    return refused(phrase("Kind must be ordinary, wheelchair, companion or unsold"), "kind");
+  return command;
+}
+
+// A production has no orders of its own.
+RouteTask<Availability> availability_of(const PlanOwner& owner, Context& context, FoundShow show) {
+  if (!owner.is_show) co_return availability_of_draft(*show.state);
+  const auto counts =
+      co_await read_allocation(context, std::move(show), Allocator::ReadAvailability{true});
+  co_return counts.state->availability;
+}
+
+Reply marks_response(const PlanOwner& owner, Context& context, FoundShow show) {
+  const auto counts = co_await availability_of(owner, context, show);
+  co_return private_json(200, seat_marks_json(show.id, show.state->seat_marks(), counts));
+}
+
+// GET .../:id/seat-marks  ->  200 | 401 | 403 | 404 | 503
+Reply get_marks(const PlanOwner& owner, Context& context, const Request&, const FoundShow& show) {
+  return marks_response(owner, context, show);
+}
+
+// This only spares the seller a surprise. The answer names any seat that is taken after it.
+RouteTask<> refuse_taken(const PlanOwner& owner, Context& context, FoundShow show,
+                         const std::vector<std::uint64_t>& seats) {
+  const auto counts = co_await availability_of(owner, context, show);
+  for (std::size_t i = 0; i < seats.size(); ++i)
+    if (!is_seat_free(counts.free_seats, seats[i]) &&
+        !mark_at(show.state->seat_marks(), seats[i]).is_off_sale())
+      co_return std::unexpected{
+          field_error(code::ticket_reserved,
+                      phrase("The seat {0} is taken", ticket_at(show.id, seats[i]).hex()),
+                      "ticketIds[" + std::to_string(i) + ']')};
+  co_return {};
+}
+
+// POST .../:id/holds, .../holds/release {ticketIds}, and .../seat-kinds {ticketIds, kind}
+//   ->  200 | 400 | 401 | 403 | 404 | 503
+Reply mark(PlanOwner owner, Marking marking, Context& context, const Request& request,
+           const JsonValue& body, FoundShow& show) {
+  const auto command = co_await read_marking(marking, body, show);
+  if (marking == Marking::hold || command.kind == SeatKind::unsold)
+    co_await refuse_taken(owner, context, show, command.seats);
+  co_await charge_change(context, request, show, owner.is_show, request.body.size());
+  const auto marked = co_await owner.change(context.call_by(command.by), show.id, command);
+  show.state = marked.state;
+  co_return co_await marks_response(owner, context, show);
+}
+
+}  // namespace
+}  // namespace mark_routes
+
+void add_seat_mark_routes(Routes& routes) {
+  using mark_routes::Marking;
+  for (const PlanOwner* owner : {&of_show, &of_production}) {
+    const std::string path = owner->is_show ? "/api/shows/:id" : "/api/productions/:id";
+    const Route read{std::bind_front(mark_routes::get_marks, *owner),
+                     allowed_to(Action::hold_seats, owner->own)};
+    const auto add = [&](const char* last, Marking marking, Action action) {
+      routes.on("POST", path + last,
+                {std::bind_front(mark_routes::mark, *owner, marking), form_body,
+                 allowed_to(action, owner->own)},
+                replayed_by(read));
+    };
+    routes.on("GET", path + "/seat-marks", read);
+    add("/holds", Marking::hold, Action::hold_seats);
+    add("/holds/release", Marking::release, Action::hold_seats);
+    add("/seat-kinds", Marking::kind, Action::manage_show);
+  }
+}
+
+}  // namespace usher::http

@@ -1,0 +1,68 @@
+#include "http/venues/sites.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+
+#include "actors/market/domain/venues/venue.hpp"
+#include "base/text.hpp"
+#include "http/front/ascii.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/text.hpp"
+#include "http/core/error_codes.hpp"
+
+namespace usher::http {
+
+std::optional<std::string> origin_of_site(std::string_view address) {
+  constexpr std::size_t address_bytes_max = 2'000, host_bytes_max = 253;
+  if (address.size() > address_bytes_max || !is_utf8(address)) return std::nullopt;
+  address = without_blanks(address);
+  const bool is_plain = equal_without_case(address.substr(0, 7), "http://");
+  if (is_plain || equal_without_case(address.substr(0, 8), "https://"))
+    address.remove_prefix(is_plain ? 7 : 8);
+  address = address.substr(0, address.find_first_of("/?#"));
+
+  std::string port;
+  if (const auto colon = address.find(':'); colon != std::string_view::npos) {
+    std::uint16_t number = 0;
+    const char* end = address.data() + address.size();
+    const auto read = std::from_chars(address.data() + colon + 1, end, number);
+    if (read.ec != std::errc{} || read.ptr != end || number == 0) return std::nullopt;
+    if (number != (is_plain ? 80 : 443)) port = ':' + std::to_string(number);
+    address = address.substr(0, colon);
+  }
+  std::string host = ascii_domain(address);
+  for (char& c : host) c = lower_ascii(c);
+  const auto is_of_a_host = [](char c) {
+    return is_alpha(c) || is_digit(c) || c == '-' || c == '.';
+  };
+  if (host.size() > host_bytes_max || !std::ranges::all_of(host, is_of_a_host) ||
+      ('.' + host + '.').contains("..") || (!host.contains('.') && host != "localhost"))
+    return std::nullopt;
+  return (is_plain ? "http://" : "https://") + host + port;
+}
+
+Validated<std::vector<std::string>> read_sites(const JsonValue& body) {
+  const auto list = body.find("origins");
+  const auto given = body.list_of("origins");
+  if (!list || !list->is_array() || given.size() > Venue::sites_max)
+    return std::unexpected{Complaints{complaint_of(
+        code::invalid_site, phrase("Origins must be a list of at most {0} sites", Venue::sites_max),
+        "origins")}};
+  std::vector<std::string> sites;
+  Complaints complaints;
+  for (std::size_t i = 0; i < given.size(); ++i) {
+    const auto origin = given[i].is_string() ? origin_of_site(given[i].text) : std::nullopt;
+    if (!origin)
+      complaints.push_back(complaint_of(
+          code::invalid_site,
+          phrase("Site {0} must be an address such as https://www.theatre.example", i + 1),
+          "origins[" + std::to_string(i) + ']'));
+    else if (!std::ranges::contains(sites, *origin))
+      sites.push_back(*origin);
+  }
+  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
+  return sites;
+}
+
+}  // namespace usher::http
