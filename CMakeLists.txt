@@ -52,7 +52,6 @@ if(PROJECT_IS_TOP_LEVEL)  # other projects choose their own warnings
   # __FILE__ is then the same in every clone, so a compiler cache can share the objects.
   target_compile_options(usher_flags INTERFACE
                          $<BUILD_INTERFACE:-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=>)
-  target_compile_definitions(usher_flags INTERFACE $<BUILD_INTERFACE:USHER_LEAN_HEADERS>)
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # GCC reports maybe-uninitialized for guarded reads of std::optional and for empty buffers.
@@ -85,7 +84,7 @@ usher_layer(usher_runtime_codec FOLDERS actors/runtime/codec LINK usher_model us
 usher_layer(usher_runtime
             FOLDERS actors/runtime actors/runtime/entities actors/runtime/placement
                     actors/runtime/projections actors/runtime/replication actors/runtime/routing
-                    actors/runtime/queries actors/runtime/scheduling
+                    actors/runtime/queries actors/runtime/scheduling actors/runtime/tasks
             LINK usher_runtime_codec usher_persistence usher_consensus dep_caf
                  $<LINK_ONLY:usher_log>)
 # Between the nodes of a cluster; who is alone never uses it.
@@ -113,7 +112,7 @@ usher_layer(usher_front FOLDERS http/front http/front/net http/front/protocol ht
 usher_layer(usher_service FOLDERS service service/cluster service/process
             LINK usher_runtime usher_links usher_front dep_cli)
 # Runs during the build (cmake/api_description.cmake).
-usher_layer(usher_api_page FILES http/views/api_page*.cpp LINK usher_front dep_crypto dep_yaml)
+usher_layer(usher_api_page FILES http/docs/api_page*.cpp LINK usher_front dep_crypto dep_yaml)
 usher_layer(usher_http FILES http/*.cpp
             LINK usher_service usher_actors dep_asio dep_crypto dep_json dep_ssl dep_prometheus
                  dep_cmark dep_zlib dep_zxcvbn)
@@ -136,12 +135,12 @@ usher_units(usher_actors "apart=/buyer_calls"
             "cold=/ledger/(backup_time|payouts|reconcil|restore_)"
             "wiring=/wiring/" "baskets=/baskets/|/sales/parts"
             "ledger=/(ledger|audience|codes|language)/" "archive=/archive/" "sales=.")
-usher_units(usher_http "cold=/routes/(customers|identity|invoices|ledger|organisations|venues)/"
-            "cold=/routes/(audience/(audience|box_office|support)|codes/codes|docs|operations)"
-            "cold=/routes/events/(subscriptions|tokens)|/routes/shows/(productions|seat_marks)"
-            "cold=/routes/sales/(reconciliation|refunds|seller_|settlements)"
-            "cold=/views/(invoices/|mail_view|organisation_view)"
-            "baskets=/baskets/" "shows=/shows/" "routes=/routes/" "views=.")
+usher_units(usher_http "core=^http/(core|page)/|/ledger/(ledger_text|.*_view)"
+            "cold=^http/(customers|docs|identity|invoices|ledger|organisations|outbox|venues)/"
+            "cold=/audience/(audience|box_office|support)|/codes/codes|/operations"
+            "cold=/events/(subscriptions|tokens)|/shows/(productions|seat_marks)"
+            "cold=/sales/(reconciliation|refunds|seller_|settlements)"
+            "baskets=/baskets/" "shows=/shows/" "routes=.")
 usher_units(usher_commands "server=^server/" "cold=.")
 usher_optimise(-O1 usher_commands usher_service usher_mailer)
 usher_optimise(-Og usher_config usher_api_page)
@@ -183,6 +182,9 @@ add_subdirectory(examples/nats)
 
 find_program(PYTHON3 python3 HINTS /usr/bin)  # the one that sees the packages of deploy/packages.txt
 include(cmake/testing.cmake)
+# A store with fault injection, for tests and benchmarks.
+add_library(usher_memory_store STATIC EXCLUDE_FROM_ALL tests/support/memory_store.cpp)
+target_link_libraries(usher_memory_store PUBLIC usher_persistence)
 if(USHER_TESTS)
   enable_testing()
   add_subdirectory(tests)

@@ -29,8 +29,3 @@ function(usher_optimise level)
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:${level}>)
   endforeach()
 endfunction()
-
-# Deprecated. Applications that were copied from the blog of 0.4.0 call it.
-function(usher_cold)
-  usher_optimise(-O1 ${ARGN})
-endfunction()

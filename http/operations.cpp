@@ -4,12 +4,12 @@
 #include <mutex>
 #include <utility>
 
-#include "http/front/errors.hpp"
-#include "http/front/json.hpp"
 #include "http/core/auth.hpp"
 #include "http/core/context.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/sessions.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
 #include "http/page/page_view.hpp"
 #include "service/refusals.hpp"
 

@@ -11,12 +11,12 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/mail/printing/document_pdf.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
+#include "http/core/options.hpp"
 #include "http/front/metrics.hpp"
 #include "http/front/router.hpp"
-#include "http/core/options.hpp"
 
 namespace usher {
 class ClusterFeed;

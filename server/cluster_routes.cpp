@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "actors/market/domain/ids.hpp"
-#include "http/front/errors.hpp"
 #include "http/core/auth.hpp"
-#include "http/events/services.hpp"
 #include "http/core/inputs.hpp"
+#include "http/events/services.hpp"
+#include "http/front/errors.hpp"
 #include "service/cluster_routes.hpp"
 
 namespace usher::cli {

@@ -5,11 +5,12 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/shows/waiting_room.hpp"
 #include "actors/market/mail/printing/document_pdf.hpp"
 #include "actors/market/mail/transport.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
+#include "actors/runtime/tasks/task.hpp"
 #include "config/config.hpp"
 #include "http/front/metrics.hpp"
 

@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 #include "http/front/metrics.hpp"
 #include "http/ledger/ledger_view.hpp"
 

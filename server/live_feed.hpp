@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "actors/market/market.hpp"
-#include "http/front/event_streams.hpp"
 #include "http/events/event_style.hpp"
+#include "http/front/event_streams.hpp"
 #include "persistence/journal.hpp"
 #include "service/cluster/cluster_feed.hpp"
 #include "service/cluster/feed_names.hpp"

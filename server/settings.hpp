@@ -12,9 +12,9 @@
 #include "actors/market/payments/payment_gateway.hpp"
 #include "config/config.hpp"
 #include "config/sizing.hpp"
+#include "http/core/options.hpp"
 #include "http/front/event_streams.hpp"
 #include "http/front/front.hpp"
-#include "http/core/options.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "service/cluster.hpp"
 

@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "base/log/log.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
 #include "server/settings.hpp"
 
 namespace usher::cli {

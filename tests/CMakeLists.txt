@@ -76,6 +76,10 @@ endif()
 usher_optimise(-O1 models_tests)
 usher_optimise(-Og subscriptions_tests)
 
+foreach(folder persistence runtime models actors search shows customers http delivery cli)
+  target_link_libraries(${folder}_tests PRIVATE usher_memory_store)
+endforeach()
+
 if(TARGET usher_raft)
   # The product's Raft library plus consensus/raft/stay.go.
   usher_raft_library(usher_raft_simulation libusher_raft_simulation -tags=simulation)

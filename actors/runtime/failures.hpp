@@ -52,8 +52,3 @@ void contained(const Runtime& runtime, const char* who, F call) noexcept {
 }
 
 }  // namespace usher
-
-// Applications may rely on these includes. Usher's own build does not.
-#ifndef USHER_LEAN_HEADERS
-#include <caf/scheduled_actor.hpp>
-#endif

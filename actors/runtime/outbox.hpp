@@ -58,8 +58,3 @@ class Outbox {
 };
 
 }  // namespace usher
-
-// Applications may rely on these includes. Usher's own build does not.
-#ifndef USHER_LEAN_HEADERS
-#include <caf/event_based_actor.hpp>
-#endif

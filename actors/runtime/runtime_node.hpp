@@ -12,9 +12,9 @@
 #include <memory>
 #include <vector>
 
+#include "actors/runtime/entities/audit.hpp"
+#include "actors/runtime/entities/copied.hpp"
 #include "actors/runtime/entities/shard_actor.hpp"
-#include "actors/runtime/projections/audit.hpp"
-#include "actors/runtime/projections/copied.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "consensus/consensus_core.hpp"

@@ -5,13 +5,13 @@
 
 #include "actors/market/accounts/registration.hpp"
 #include "actors/market/accounts/second_factors.hpp"
-#include "http/front/errors.hpp"
-#include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
 #include "http/accounts/users.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/core/problem.hpp"
 #include "http/core/sessions.hpp"
 #include "http/core/standing.hpp"
-#include "http/core/problem.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 namespace {

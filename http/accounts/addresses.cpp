@@ -8,15 +8,15 @@
 #include "actors/market/language/language.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "base/hex.hpp"
-#include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/accounts/access.hpp"
 #include "http/accounts/links.hpp"
 #include "http/accounts/users.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/repeats.hpp"
+#include "http/core/office_forms.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/repeats.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 namespace address_routes {

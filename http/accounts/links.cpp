@@ -13,18 +13,18 @@
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/order_service.hpp"
-#include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/core/idempotency.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/accounts/access.hpp"
 #include "http/accounts/operators.hpp"
 #include "http/accounts/users.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
+#include "http/core/office_forms.hpp"
+#include "http/core/problem.hpp"
 #include "http/core/reader.hpp"
 #include "http/core/repeats.hpp"
 #include "http/core/sessions.hpp"
-#include "http/core/problem.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 namespace link_routes {

@@ -7,13 +7,13 @@
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/customers/operators.hpp"
 #include "actors/market/identity/identity_service.hpp"
-#include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/accounts/access.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/sessions.hpp"
+#include "http/core/office_forms.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/sessions.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 namespace operator_routes {

@@ -7,14 +7,14 @@
 #include "actors/market/customers/recovery.hpp"
 #include "actors/market/organisations/oversight.hpp"
 #include "base/text.hpp"
-#include "http/front/errors.hpp"
-#include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
 #include "http/accounts/access.hpp"
 #include "http/accounts/links.hpp"
 #include "http/accounts/users.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 namespace password_routes {

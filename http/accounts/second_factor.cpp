@@ -7,15 +7,15 @@
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/organisations/founding.hpp"
-#include "http/front/json.hpp"
-#include "http/front/text.hpp"
-#include "http/core/error_codes.hpp"
 #include "http/accounts/access.hpp"
 #include "http/accounts/users.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/sessions.hpp"
-#include "http/identity/shop_view.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/sessions.hpp"
+#include "http/front/json.hpp"
+#include "http/front/text.hpp"
+#include "http/identity/shop_view.hpp"
 
 namespace usher::http {
 namespace second_factor_routes {

@@ -6,12 +6,12 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
 #include "base/text.hpp"
-#include "http/front/text.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/core/validation.hpp"
 #include "http/accounts/access.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/preconditions.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/validation.hpp"
+#include "http/front/text.hpp"
 
 namespace usher::http {
 

@@ -8,8 +8,8 @@
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/domain/accounts/account.hpp"
 #include "base/json_writer.hpp"
-#include "http/front/json_body.hpp"
 #include "http/core/context.hpp"
+#include "http/front/json_body.hpp"
 
 namespace usher::http {
 

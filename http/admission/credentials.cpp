@@ -7,14 +7,14 @@
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "base/hex.hpp"
-#include "http/front/base64.hpp"
-#include "http/front/json.hpp"
 #include "http/admission/access.hpp"
 #include "http/core/inputs.hpp"
+#include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
 #include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
-#include "http/core/problem.hpp"
+#include "http/front/base64.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 namespace credential_routes {

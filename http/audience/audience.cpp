@@ -3,15 +3,15 @@
 
 #include "actors/market/audience/order_search.hpp"
 #include "actors/market/mail/mail_texts.hpp"
-#include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/downloads.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/page/page_head.hpp"
-#include "http/core/repeats.hpp"
-#include "http/shows/show_access.hpp"
 #include "http/core/json_views.hpp"
+#include "http/core/office_forms.hpp"
+#include "http/core/repeats.hpp"
+#include "http/front/json.hpp"
+#include "http/page/page_head.hpp"
+#include "http/shows/show_access.hpp"
 
 namespace usher::http {
 namespace audience_routes {

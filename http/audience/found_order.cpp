@@ -5,10 +5,10 @@
 
 #include "actors/market/admission/test_sales.hpp"
 #include "actors/market/domain/sales/order_number.hpp"
-#include "http/front/json.hpp"
 #include "http/core/json_views.hpp"
-#include "http/shows/occasion_view.hpp"
+#include "http/front/json.hpp"
 #include "http/sales/sale_view.hpp"
+#include "http/shows/occasion_view.hpp"
 
 namespace usher::http {
 namespace found_order {

@@ -6,15 +6,15 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/admission/test_sales.hpp"
 #include "actors/market/shows/show_summary.hpp"
-#include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/accounts/access.hpp"
+#include "http/admission/admission_view.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
+#include "http/core/office_forms.hpp"
+#include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
 #include "http/core/sessions.hpp"
-#include "http/admission/admission_view.hpp"
-#include "http/core/problem.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 namespace gift_routes {

@@ -5,21 +5,21 @@
 #include <vector>
 
 #include "actors/market/audience/order_search.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/local_time.hpp"
-#include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/core/office_forms.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "http/accounts/access.hpp"
-#include "http/core/inputs.hpp"
-#include "http/invoices/period.hpp"
-#include "http/shows/occasions.hpp"
-#include "http/core/paging.hpp"
-#include "http/sales/payment_access.hpp"
-#include "http/core/sellers.hpp"
 #include "http/audience/found_order.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/core/inputs.hpp"
+#include "http/core/office_forms.hpp"
+#include "http/core/paging.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/sellers.hpp"
+#include "http/front/json.hpp"
+#include "http/invoices/period.hpp"
+#include "http/sales/payment_access.hpp"
+#include "http/shows/occasions.hpp"
 
 namespace usher::http {
 namespace order_table_routes {

@@ -1,9 +1,9 @@
 // Orders that are paid later, and the answers of an order.
 #include "actors/market/audience/reservations.hpp"
 
-#include "http/sales/order_additions.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/repeats.hpp"
+#include "http/sales/order_additions.hpp"
 #include "http/sales/payment_access.hpp"
 
 namespace usher::http {

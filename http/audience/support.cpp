@@ -2,14 +2,14 @@
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/audience/contacts.hpp"
 #include "actors/market/mail/recipient.hpp"
-#include "http/front/json.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/accounts/access.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/repeats.hpp"
-#include "http/sales/payment_access.hpp"
-#include "http/outbox/mail_view.hpp"
+#include "http/core/office_forms.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/repeats.hpp"
+#include "http/front/json.hpp"
+#include "http/outbox/mail_view.hpp"
+#include "http/sales/payment_access.hpp"
 
 namespace usher::http {
 namespace support_routes {

@@ -8,8 +8,8 @@
 #include "actors/market/domain/shows/show.hpp"
 #include "base/text.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/shows/imports/cells.hpp"
 #include "http/shows/form_reader.hpp"
+#include "http/shows/imports/cells.hpp"
 
 namespace usher::http {
 namespace basket_forms {

@@ -5,18 +5,18 @@
 #include "actors/market/baskets/exchanges.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/parts.hpp"
-#include "http/front/end_turn.hpp"
-#include "http/front/json.hpp"
 #include "http/accounts/access.hpp"
+#include "http/baskets/basket_view.hpp"
 #include "http/baskets/exchange.hpp"
 #include "http/baskets/typed_card.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/repeats.hpp"
-#include "http/sales/payment_access.hpp"
-#include "http/sales/placing.hpp"
 #include "http/core/sessions.hpp"
 #include "http/core/standing.hpp"
-#include "http/baskets/basket_view.hpp"
+#include "http/front/end_turn.hpp"
+#include "http/front/json.hpp"
+#include "http/sales/payment_access.hpp"
+#include "http/sales/placing.hpp"
 
 namespace usher::http {
 namespace basket_routes {

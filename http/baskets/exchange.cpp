@@ -4,8 +4,8 @@
 
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/baskets/exchanges.hpp"
-#include "http/core/error_codes.hpp"
 #include "http/accounts/access.hpp"
+#include "http/core/error_codes.hpp"
 
 namespace usher::http {
 

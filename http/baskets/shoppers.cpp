@@ -3,13 +3,13 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/organisations/membership.hpp"
-#include "http/front/bearer.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/office_forms.hpp"
-#include "http/shows/form_reader.hpp"
-#include "http/sales/placing.hpp"
-#include "http/core/sessions.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/sessions.hpp"
+#include "http/front/bearer.hpp"
+#include "http/sales/placing.hpp"
+#include "http/shows/form_reader.hpp"
 
 namespace usher::http {
 

@@ -1,17 +1,17 @@
 // A seller's codes, and a show as a buyer with a code sees it.
 #include "actors/market/shows/productions/dates.hpp"
-#include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/codes/typed_code.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/invoices/period.hpp"
+#include "http/core/office_forms.hpp"
 #include "http/core/paging.hpp"
+#include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
 #include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
+#include "http/front/json.hpp"
+#include "http/invoices/period.hpp"
 #include "http/shows/show_access.hpp"
-#include "http/core/problem.hpp"
 
 namespace usher::http {
 namespace code_routes {

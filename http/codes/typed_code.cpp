@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "http/core/standing.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/standing.hpp"
 
 namespace usher::http {
 

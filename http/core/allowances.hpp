@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <deque>
 
-#include "http/front/rate_limit.hpp"
 #include "http/core/options.hpp"
+#include "http/front/rate_limit.hpp"
 
 namespace usher::http {
 

@@ -7,11 +7,11 @@
 #include "actors/market/core/sealing.hpp"
 #include "base/byte_order_mark.hpp"
 #include "base/json_writer.hpp"
+#include "http/core/token_cache.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/base64.hpp"
 #include "http/front/bearer.hpp"
 #include "http/front/json_body.hpp"
-#include "http/core/token_cache.hpp"
 
 namespace usher::http {
 namespace {

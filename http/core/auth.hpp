@@ -1,6 +1,6 @@
 // Who is asking: sessions as signed tokens (JWT, HS256) in a cookie or an Authorization header.
 // What cannot be verified means signed out. Here a valid signature is enough; whether its account
-// has signed out since is asked by the routes (http/routes/sessions).
+// has signed out since is asked by the routes (sessions.hpp).
 //
 // The MAC is computed with OpenSSL directly: the algorithm is pinned before anything of the token
 // is looked at, nothing unsigned is parsed, and the comparison takes constant time (Debian 12's

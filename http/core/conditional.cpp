@@ -3,10 +3,10 @@
 #include <charconv>
 
 #include "base/hex.hpp"
-#include "http/front/ascii.hpp"
-#include "http/front/errors.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/json_views.hpp"
+#include "http/front/ascii.hpp"
+#include "http/front/errors.hpp"
 
 namespace usher::http {
 namespace {

@@ -12,20 +12,20 @@
 #include <string_view>
 
 #include "actors/market/market.hpp"
+#include "http/core/allowances.hpp"
+#include "http/core/auth.hpp"
+#include "http/core/conditional.hpp"
+#include "http/core/options.hpp"
+#include "http/core/route.hpp"
+#include "http/core/session_versions.hpp"
+#include "http/core/token_cache.hpp"
+#include "http/events/event_style.hpp"
 #include "http/front/message.hpp"
 #include "http/front/metrics.hpp"
 #include "http/front/path_methods.hpp"
 #include "http/front/rate_limit.hpp"
 #include "http/front/router.hpp"
-#include "http/core/allowances.hpp"
-#include "http/core/auth.hpp"
-#include "http/core/options.hpp"
-#include "http/core/session_versions.hpp"
-#include "http/core/token_cache.hpp"
-#include "http/core/route.hpp"
 #include "http/routes.hpp"
-#include "http/core/conditional.hpp"
-#include "http/events/event_style.hpp"
 
 namespace usher::http {
 

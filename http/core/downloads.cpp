@@ -5,9 +5,9 @@
 
 #include "actors/market/shows/local_time.hpp"
 #include "base/hex.hpp"
-#include "http/front/ascii.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/problem.hpp"
+#include "http/front/ascii.hpp"
 
 namespace usher::http {
 

@@ -4,8 +4,8 @@
 #include <string>
 
 #include "actors/market/domain/occasion.hpp"
-#include "http/core/validation.hpp"
 #include "http/core/context.hpp"
+#include "http/core/validation.hpp"
 
 namespace usher::http {
 

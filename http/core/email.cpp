@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "base/text.hpp"
+#include "http/core/validation.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/text.hpp"
-#include "http/core/validation.hpp"
 
 namespace usher::http {
 namespace {

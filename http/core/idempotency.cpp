@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "actors/market/core/codec.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/errors.hpp"
-#include "http/core/error_codes.hpp"
 
 namespace usher::http {
 

@@ -1,8 +1,8 @@
 #include "http/core/inputs.hpp"
 
 #include "actors/market/admission/admission_service.hpp"
-#include "http/events/subscription_forms.hpp"
 #include "http/core/problem.hpp"
+#include "http/events/subscription_forms.hpp"
 
 namespace usher::http {
 namespace guards {

@@ -1,9 +1,9 @@
 // The guards and inputs (route.hpp) that routes of all features declare.
 #pragma once
 
+#include "http/core/context.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json_body.hpp"
-#include "http/core/context.hpp"
 
 namespace usher::http {
 

@@ -5,10 +5,10 @@
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "base/hex.hpp"
-#include "http/front/json.hpp"
 #include "http/admission/admission_view.hpp"
-#include "http/shows/occasion_view.hpp"
+#include "http/front/json.hpp"
 #include "http/sales/sale_view.hpp"
+#include "http/shows/occasion_view.hpp"
 
 namespace usher::http {
 namespace {

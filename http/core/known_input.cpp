@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "base/text.hpp"
-#include "http/front/errors.hpp"
-#include "http/docs/api_inputs.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/docs/api_inputs.hpp"
+#include "http/front/errors.hpp"
 
 namespace usher::http {
 namespace known_input {

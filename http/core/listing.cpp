@@ -6,13 +6,13 @@
 
 #include "base/hex.hpp"
 #include "base/text.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/core/problem.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/fields.hpp"
 #include "http/front/rate_limit.hpp"
 #include "http/front/text.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/core/problem.hpp"
 
 namespace usher::http {
 namespace {

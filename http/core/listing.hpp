@@ -7,11 +7,11 @@
 
 #include "actors/market/market.hpp"
 #include "actors/market/search/ticket_search.hpp"
-#include "http/front/message.hpp"
-#include "http/front/next_link.hpp"
+#include "http/core/conditional.hpp"
 #include "http/core/options.hpp"
 #include "http/core/validation.hpp"
-#include "http/core/conditional.hpp"
+#include "http/front/message.hpp"
+#include "http/front/next_link.hpp"
 
 namespace usher::http {
 

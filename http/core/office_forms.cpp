@@ -11,10 +11,10 @@
 #include "actors/market/mail/mime.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "base/text.hpp"
-#include "http/front/text.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/shows/imports/cells.hpp"
+#include "http/front/text.hpp"
 #include "http/shows/form_reader.hpp"
+#include "http/shows/imports/cells.hpp"
 #include "http/shows/show_form.hpp"
 
 namespace usher::http {

@@ -1,7 +1,7 @@
 #include "http/core/origin.hpp"
 
-#include "http/front/ascii.hpp"
 #include "http/core/cross_origin.hpp"
+#include "http/front/ascii.hpp"
 
 namespace usher::http {
 namespace {

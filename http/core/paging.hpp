@@ -8,10 +8,10 @@
 #include <utility>
 #include <variant>
 
-#include "http/front/json.hpp"
 #include "http/core/context.hpp"
 #include "http/core/listing.hpp"
 #include "http/core/problem.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 

@@ -5,8 +5,8 @@
 #include <expected>
 #include <optional>
 
-#include "http/core/context.hpp"
 #include "http/core/conditional.hpp"
+#include "http/core/context.hpp"
 #include "http/core/problem.hpp"
 
 namespace usher::http {

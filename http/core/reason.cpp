@@ -4,9 +4,9 @@
 
 #include "actors/market/mail/mime.hpp"
 #include "base/text.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/text.hpp"
-#include "http/core/error_codes.hpp"
 
 namespace usher::http {
 namespace {

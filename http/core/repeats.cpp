@@ -10,13 +10,13 @@
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "base/text.hpp"
-#include "http/front/bearer.hpp"
-#include "http/front/json.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/sellers.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/sellers.hpp"
+#include "http/front/bearer.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 namespace repeats {

@@ -15,8 +15,8 @@
 #include <memory>
 #include <optional>
 
-#include "http/front/waits.hpp"
 #include "http/core/problem.hpp"
+#include "http/front/waits.hpp"
 
 namespace usher {
 

@@ -1,11 +1,12 @@
-// The tasks of routes (actors/market/core/task.hpp), and their adapters to asio.
+// The tasks of routes (actors/runtime/tasks/task.hpp), and their adapters to asio.
 #pragma once
 
 #include <asio/awaitable.hpp>
 #include <utility>
 #include <variant>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
+#include "actors/runtime/tasks/task.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json_body.hpp"
 #include "http/front/message.hpp"

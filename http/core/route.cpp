@@ -1,9 +1,9 @@
 #include "http/core/route.hpp"
 
-#include "http/front/errors.hpp"
 #include "http/accounts/operators.hpp"
 #include "http/core/context.hpp"
 #include "http/core/partial_lists.hpp"
+#include "http/front/errors.hpp"
 
 namespace usher::http {
 namespace {

@@ -9,12 +9,12 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/organisations/membership.hpp"
-#include "http/front/bearer.hpp"
-#include "http/front/errors.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/core/validation.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/partial_node.hpp"
+#include "http/core/validation.hpp"
+#include "http/front/bearer.hpp"
+#include "http/front/errors.hpp"
 
 namespace usher::http {
 namespace {

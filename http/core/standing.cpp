@@ -13,11 +13,11 @@
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
 #include "base/text.hpp"
-#include "http/front/bearer.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/problem.hpp"
 #include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
-#include "http/core/problem.hpp"
+#include "http/front/bearer.hpp"
 
 namespace usher::http {
 namespace standings {

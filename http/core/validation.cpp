@@ -5,10 +5,10 @@
 
 #include "actors/market/domain/price_text.hpp"
 #include "base/text.hpp"
-#include "http/front/ascii.hpp"
-#include "http/front/text.hpp"
 #include "http/accounts/common_passwords.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/front/ascii.hpp"
+#include "http/front/text.hpp"
 
 namespace usher::http {
 namespace {

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "actors/market/shows/show_control.hpp"
-#include "http/front/json.hpp"
-#include "http/shows/occasions.hpp"
 #include "http/core/json_views.hpp"
+#include "http/front/json.hpp"
 #include "http/sales/sale_view.hpp"
+#include "http/shows/occasions.hpp"
 
 namespace usher::http {
 namespace {

@@ -2,15 +2,15 @@
 #include <utility>
 
 #include "actors/market/identity/identity_service.hpp"
-#include "http/front/errors.hpp"
-#include "http/front/json.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/customers/closing.hpp"
-#include "http/customers/holdings.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/listing.hpp"
-#include "http/sales/payment_access.hpp"
 #include "http/core/problem.hpp"
+#include "http/customers/closing.hpp"
+#include "http/customers/holdings.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
+#include "http/sales/payment_access.hpp"
 
 namespace usher::http {
 namespace own_account_routes {

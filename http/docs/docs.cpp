@@ -1,7 +1,7 @@
 // What the API says about itself: /openapi.yaml for programs, /docs for people.
-#include "http/front/message.hpp"
 #include "http/core/context.hpp"
 #include "http/docs/openapi_yaml.hpp"
+#include "http/front/message.hpp"
 
 namespace usher::http {
 namespace {

@@ -4,9 +4,9 @@
 
 #include "actors/market/events/feed.hpp"
 #include "base/invariant.hpp"
-#include "http/front/json.hpp"
-#include "http/events/subscription_forms.hpp"
 #include "http/events/feed_view.hpp"
+#include "http/events/subscription_forms.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 

@@ -5,8 +5,8 @@
 #include <string>
 
 #include "actors/market/events/subscriptions/dispatcher.hpp"
-#include "http/front/public_event.hpp"
 #include "http/events/event_style.hpp"
+#include "http/front/public_event.hpp"
 
 namespace usher::http {
 

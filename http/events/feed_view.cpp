@@ -5,10 +5,10 @@
 #include <variant>
 
 #include "actors/market/tickets/hidden_listings.hpp"
-#include "http/front/json.hpp"
-#include "http/front/public_event.hpp"
 #include "http/admission/admission_view.hpp"
 #include "http/core/json_views.hpp"
+#include "http/front/json.hpp"
+#include "http/front/public_event.hpp"
 #include "http/sales/sale_view.hpp"
 
 namespace usher::http {

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "actors/market/events/feed.hpp"
+#include "http/events/event_style.hpp"
 #include "http/front/event_streams.hpp"
 #include "http/front/public_event.hpp"
-#include "http/events/event_style.hpp"
 
 namespace usher::http {
 

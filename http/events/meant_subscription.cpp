@@ -4,13 +4,13 @@
 #include <utility>
 
 #include "actors/market/domain/events/subject.hpp"
-#include "http/front/errors.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/events/subscription_codes.hpp"
-#include "http/events/subscription_forms.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/listing.hpp"
 #include "http/core/problem.hpp"
+#include "http/events/subscription_codes.hpp"
+#include "http/events/subscription_forms.hpp"
+#include "http/front/errors.hpp"
 
 namespace usher::http {
 namespace {

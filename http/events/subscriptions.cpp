@@ -1,6 +1,4 @@
 // Durable subscriptions, as the operator and services make and change them. /api/subscriptions
-#include "http/events/subscription_forms.hpp"
-
 #include <algorithm>
 #include <list>
 #include <mutex>
@@ -11,14 +9,15 @@
 
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/events/subscription_log.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/core/listing.hpp"
+#include "http/core/problem.hpp"
+#include "http/events/delivery_view.hpp"
+#include "http/events/meant_subscription.hpp"
+#include "http/events/subscription_codes.hpp"
+#include "http/events/subscription_forms.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/events/subscription_codes.hpp"
-#include "http/events/meant_subscription.hpp"
-#include "http/core/listing.hpp"
-#include "http/events/delivery_view.hpp"
-#include "http/core/problem.hpp"
 #include "service/cluster/feed_names.hpp"
 
 namespace usher::http {

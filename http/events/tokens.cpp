@@ -5,13 +5,13 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/token_revocation.hpp"
 #include "base/hex.hpp"
-#include "http/front/errors.hpp"
-#include "http/front/json.hpp"
-#include "http/events/subscription_forms.hpp"
-#include "http/events/services.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/problem.hpp"
+#include "http/events/services.hpp"
+#include "http/events/subscription_forms.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 namespace {

@@ -3,10 +3,10 @@
 
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/shows/show_service.hpp"
-#include "http/front/json.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/accounts/access.hpp"
 #include "http/core/inputs.hpp"
+#include "http/core/office_forms.hpp"
+#include "http/front/json.hpp"
 #include "http/identity/shop_view.hpp"
 #include "http/shows/description_html.hpp"
 #include "http/shows/picture_problem.hpp"

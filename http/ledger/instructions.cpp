@@ -7,14 +7,14 @@
 #include "actors/market/ledger/payouts.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/show_service.hpp"
+#include "http/accounts/access.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/core/inputs.hpp"
+#include "http/core/problem.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/accounts/access.hpp"
-#include "http/core/inputs.hpp"
 #include "http/sales/payment_access.hpp"
 #include "http/sales/seller_account.hpp"
-#include "http/core/problem.hpp"
 
 namespace usher::http {
 namespace instruction_routes {

@@ -3,14 +3,14 @@
 #include <utility>
 
 #include "actors/market/ledger/ledger_service.hpp"
-#include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
 #include "http/core/context.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/invoices/period.hpp"
-#include "http/ledger/overview.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/problem.hpp"
+#include "http/front/json.hpp"
+#include "http/invoices/period.hpp"
+#include "http/ledger/overview.hpp"
 
 namespace usher::http {
 namespace ledger_routes {

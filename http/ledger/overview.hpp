@@ -5,8 +5,8 @@
 #include <cstddef>
 #include <functional>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 #include "http/ledger/ledger_view.hpp"
 
 namespace usher::http {

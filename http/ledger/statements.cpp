@@ -1,12 +1,12 @@
 // A payee's balance and statements, for the payee and the operator.
 #include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "http/front/json.hpp"
 #include "http/core/inputs.hpp"
-#include "http/invoices/period.hpp"
-#include "http/core/sellers.hpp"
-#include "http/ledger/statement_view.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/sellers.hpp"
+#include "http/front/json.hpp"
+#include "http/invoices/period.hpp"
+#include "http/ledger/statement_view.hpp"
 
 namespace usher::http {
 namespace statement_routes {

@@ -5,12 +5,12 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/customers/team_changes.hpp"
 #include "actors/market/organisations/membership.hpp"
-#include "http/front/json.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/sessions.hpp"
-#include "http/organisations/organisation_view.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/sessions.hpp"
+#include "http/front/json.hpp"
+#include "http/organisations/organisation_view.hpp"
 
 namespace usher::http {
 

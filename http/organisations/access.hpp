@@ -4,8 +4,8 @@
 #include <string>
 
 #include "actors/market/organisations/founding.hpp"
-#include "http/organisations/organisation_request.hpp"
 #include "http/core/context.hpp"
+#include "http/organisations/organisation_request.hpp"
 
 namespace usher::http {
 

@@ -4,15 +4,15 @@
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/customers/recovery.hpp"
-#include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/accounts/access.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/organisations/access.hpp"
+#include "http/core/office_forms.hpp"
 #include "http/core/paging.hpp"
-#include "http/organisations/organisation_view.hpp"
 #include "http/core/problem.hpp"
+#include "http/front/json.hpp"
+#include "http/organisations/access.hpp"
+#include "http/organisations/organisation_view.hpp"
 
 namespace usher::http {
 namespace approval_routes {

@@ -6,16 +6,16 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/organisations/oversight.hpp"
-#include "http/front/json.hpp"
-#include "http/front/text.hpp"
-#include "http/core/error_codes.hpp"
 #include "http/accounts/access.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/organisations/access.hpp"
+#include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
 #include "http/core/standing.hpp"
+#include "http/front/json.hpp"
+#include "http/front/text.hpp"
+#include "http/organisations/access.hpp"
 #include "http/organisations/organisation_view.hpp"
-#include "http/core/problem.hpp"
 
 namespace usher::http {
 namespace member_routes {

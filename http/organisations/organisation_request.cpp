@@ -1,8 +1,8 @@
 #include "http/organisations/organisation_request.hpp"
 
 #include "base/text.hpp"
-#include "http/front/text.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/front/text.hpp"
 
 namespace usher::http {
 

@@ -4,13 +4,13 @@
 #include <utility>
 
 #include "actors/market/organisations/membership.hpp"
-#include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
 #include "http/accounts/access.hpp"
-#include "http/organisations/access.hpp"
-#include "http/core/repeats.hpp"
-#include "http/organisations/organisation_view.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/repeats.hpp"
+#include "http/front/json.hpp"
+#include "http/organisations/access.hpp"
+#include "http/organisations/organisation_view.hpp"
 
 namespace usher::http {
 namespace organisation_routes {

@@ -9,22 +9,22 @@
 
 #include "actors/market/audience/order_search.hpp"
 #include "actors/market/codes/voucher_service.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/organisations/oversight.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/shows/productions/production_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
-#include "http/front/bearer.hpp"
-#include "http/front/errors.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
+#include "http/accounts/access.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/idempotency.hpp"
-#include "http/accounts/access.hpp"
 #include "http/core/inputs.hpp"
-#include "http/organisations/access.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
+#include "http/front/bearer.hpp"
+#include "http/front/errors.hpp"
+#include "http/organisations/access.hpp"
 
 namespace usher::http {
 namespace oversight {

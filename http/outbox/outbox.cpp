@@ -2,9 +2,9 @@
 #include <utility>
 
 #include "actors/market/outbox/mail_outbox.hpp"
-#include "http/front/json.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
+#include "http/front/json.hpp"
 #include "http/outbox/mail_view.hpp"
 
 namespace usher::http {

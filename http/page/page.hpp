@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "http/core/reply.hpp"
 #include "http/front/message.hpp"
 #include "http/front/router.hpp"
 #include "http/front/static_files.hpp"
-#include "http/core/reply.hpp"
 #include "http/routes.hpp"
 
 namespace usher::http {

@@ -7,11 +7,11 @@
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
 #include "base/hex.hpp"
+#include "http/core/context.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/text.hpp"
-#include "http/core/context.hpp"
-#include "http/shows/show_head.hpp"
 #include "http/identity/shop_view.hpp"
+#include "http/shows/show_head.hpp"
 
 namespace usher::http {
 namespace {

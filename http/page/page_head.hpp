@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
+#include "http/core/reply.hpp"
 #include "http/front/message.hpp"
 #include "http/front/text.hpp"
-#include "http/core/reply.hpp"
 
 namespace usher::http {
 

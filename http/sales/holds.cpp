@@ -4,12 +4,12 @@
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
-#include "http/front/json.hpp"
 #include "http/accounts/access.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/preconditions.hpp"
 #include "http/core/sessions.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 namespace hold_routes {

@@ -5,10 +5,10 @@
 #include "actors/market/ledger/books.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/parts.hpp"
-#include "http/front/json.hpp"
 #include "http/core/inputs.hpp"
-#include "http/shows/occasions.hpp"
 #include "http/core/sessions.hpp"
+#include "http/front/json.hpp"
+#include "http/shows/occasions.hpp"
 
 namespace usher::http {
 

@@ -4,11 +4,11 @@
 #include "actors/market/ledger/reconciler.hpp"
 #include "actors/market/payments/stripe_webhook.hpp"
 #include "base/log/log.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/core/problem.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
 #include "http/sales/payment_access.hpp"
-#include "http/core/problem.hpp"
 
 namespace usher::http {
 namespace {

@@ -3,19 +3,19 @@
 
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/checkout.hpp"
+#include "http/core/context.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/core/idempotency.hpp"
+#include "http/core/inputs.hpp"
+#include "http/core/sessions.hpp"
+#include "http/core/standing.hpp"
+#include "http/core/validation.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/core/idempotency.hpp"
-#include "http/core/validation.hpp"
-#include "http/core/context.hpp"
-#include "http/core/inputs.hpp"
 #include "http/sales/payment_access.hpp"
 #include "http/sales/placing.hpp"
-#include "http/core/sessions.hpp"
-#include "http/core/standing.hpp"
 
 namespace usher::http {
 namespace {

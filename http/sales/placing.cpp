@@ -7,17 +7,17 @@
 #include "actors/market/sales/checkout.hpp"
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
-#include "http/front/bearer.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/sales/order_request.hpp"
 #include "http/accounts/access.hpp"
 #include "http/accounts/links.hpp"
 #include "http/codes/typed_code.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/core/problem.hpp"
 #include "http/core/reader.hpp"
 #include "http/core/sessions.hpp"
-#include "http/shows/waiting_room.hpp"
 #include "http/core/standing.hpp"
-#include "http/core/problem.hpp"
+#include "http/front/bearer.hpp"
+#include "http/sales/order_request.hpp"
+#include "http/shows/waiting_room.hpp"
 
 namespace usher::http {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/market/sales/checkout.hpp"
-#include "http/front/json_body.hpp"
 #include "http/core/context.hpp"
+#include "http/front/json_body.hpp"
 
 namespace usher::http {
 

@@ -1,8 +1,8 @@
 // For the operator: starts and shows this node's comparison of the gateway with the journal.
 #include "actors/market/ledger/reconciler.hpp"
-#include "http/front/json.hpp"
 #include "http/core/context.hpp"
 #include "http/core/inputs.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 namespace {

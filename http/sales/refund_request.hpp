@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/market/sales/payment_service.hpp"
-#include "http/front/json_body.hpp"
 #include "http/core/validation.hpp"
+#include "http/front/json_body.hpp"
 
 namespace usher::http {
 

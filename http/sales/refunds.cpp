@@ -7,16 +7,16 @@
 #include "actors/market/ledger/books.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/show_summary.hpp"
-#include "http/front/end_turn.hpp"
-#include "http/front/json.hpp"
+#include "http/accounts/access.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/idempotency.hpp"
-#include "http/sales/refund_request.hpp"
-#include "http/accounts/access.hpp"
 #include "http/core/inputs.hpp"
-#include "http/sales/payment_access.hpp"
-#include "http/core/sessions.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/sessions.hpp"
+#include "http/front/end_turn.hpp"
+#include "http/front/json.hpp"
+#include "http/sales/payment_access.hpp"
+#include "http/sales/refund_request.hpp"
 
 namespace usher::http {
 namespace {

@@ -9,10 +9,10 @@
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "http/baskets/basket_view.hpp"
-#include "http/invoices/invoice_view.hpp"
 #include "http/core/json_views.hpp"
-#include "http/shows/occasion_view.hpp"
+#include "http/invoices/invoice_view.hpp"
 #include "http/sales/order_additions_view.hpp"
+#include "http/shows/occasion_view.hpp"
 
 namespace usher::http {
 namespace {

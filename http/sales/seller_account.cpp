@@ -8,15 +8,15 @@
 #include "actors/market/sales/paced_call.hpp"
 #include "base/log/log.hpp"
 #include "base/text.hpp"
+#include "http/accounts/access.hpp"
+#include "http/core/error_codes.hpp"
+#include "http/core/inputs.hpp"
+#include "http/core/problem.hpp"
+#include "http/core/sellers.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
-#include "http/core/error_codes.hpp"
-#include "http/accounts/access.hpp"
-#include "http/core/inputs.hpp"
 #include "http/sales/payment_access.hpp"
-#include "http/core/sellers.hpp"
-#include "http/core/problem.hpp"
 
 namespace usher::http {
 namespace {

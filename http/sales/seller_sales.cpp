@@ -4,12 +4,12 @@
 #include "actors/market/admission/own_answers.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "http/front/json.hpp"
 #include "http/core/inputs.hpp"
-#include "http/shows/occasions.hpp"
 #include "http/core/paging.hpp"
-#include "http/sales/payment_access.hpp"
 #include "http/core/sellers.hpp"
+#include "http/front/json.hpp"
+#include "http/sales/payment_access.hpp"
+#include "http/shows/occasions.hpp"
 
 namespace usher::http {
 namespace {

@@ -6,15 +6,15 @@
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/waiting_room/waiting_rooms.hpp"
-#include "http/front/json.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/invoices/period.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/sellers.hpp"
-#include "http/shows/show_access.hpp"
-#include "http/shows/occasion_view.hpp"
+#include "http/front/json.hpp"
+#include "http/invoices/period.hpp"
 #include "http/sales/sale_view.hpp"
+#include "http/shows/occasion_view.hpp"
+#include "http/shows/show_access.hpp"
 
 namespace usher::http {
 namespace overview_routes {

@@ -1,7 +1,7 @@
 #include "http/shows/picture_problem.hpp"
 
-#include "http/front/errors.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/front/errors.hpp"
 
 namespace usher::http {
 

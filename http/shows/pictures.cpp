@@ -6,10 +6,10 @@
 #include "base/hex.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/idempotency.hpp"
-#include "http/shows/imports/picture_import.hpp"
 #include "http/core/inputs.hpp"
-#include "http/shows/show_access.hpp"
+#include "http/shows/imports/picture_import.hpp"
 #include "http/shows/picture_problem.hpp"
+#include "http/shows/show_access.hpp"
 
 namespace usher::http {
 namespace picture_routes {

@@ -7,18 +7,18 @@
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/productions/dates.hpp"
 #include "actors/market/shows/show_control.hpp"
-#include "http/front/json.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/shows/show_form.hpp"
 #include "http/core/inputs.hpp"
-#include "http/invoices/period.hpp"
 #include "http/core/paging.hpp"
+#include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
 #include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
-#include "http/shows/show_access.hpp"
-#include "http/core/problem.hpp"
+#include "http/front/json.hpp"
+#include "http/invoices/period.hpp"
 #include "http/shows/production_view.hpp"
+#include "http/shows/show_access.hpp"
+#include "http/shows/show_form.hpp"
 
 namespace usher::http {
 namespace production_routes {

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <utility>
 
-#include "http/front/json.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/shows/imports/cells.hpp"
 #include "http/core/inputs.hpp"
-#include "http/shows/show_access.hpp"
 #include "http/core/problem.hpp"
+#include "http/front/json.hpp"
+#include "http/shows/imports/cells.hpp"
 #include "http/shows/seat_view.hpp"
+#include "http/shows/show_access.hpp"
 
 namespace usher::http {
 namespace mark_routes {

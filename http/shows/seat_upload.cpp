@@ -4,16 +4,16 @@
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/shows/productions/redrawing.hpp"
 #include "base/text.hpp"
-#include "http/front/etag.hpp"
-#include "http/front/json.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/idempotency.hpp"
+#include "http/core/listing.hpp"
+#include "http/core/problem.hpp"
+#include "http/front/etag.hpp"
+#include "http/front/json.hpp"
 #include "http/shows/imports/cells.hpp"
 #include "http/shows/imports/seat_import.hpp"
-#include "http/core/listing.hpp"
-#include "http/shows/show_access.hpp"
-#include "http/core/problem.hpp"
 #include "http/shows/seat_view.hpp"
+#include "http/shows/show_access.hpp"
 
 namespace usher::http {
 namespace {

@@ -7,13 +7,13 @@
 #include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "actors/market/shows/shared_reads.hpp"
 #include "actors/market/shows/show_control.hpp"
-#include "http/front/accept.hpp"
-#include "http/front/json.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/listing.hpp"
-#include "http/shows/show_access.hpp"
+#include "http/front/accept.hpp"
+#include "http/front/json.hpp"
 #include "http/shows/compression.hpp"
 #include "http/shows/seat_view.hpp"
+#include "http/shows/show_access.hpp"
 
 namespace usher::http {
 namespace seat_routes {

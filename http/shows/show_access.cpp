@@ -6,14 +6,14 @@
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/productions/production_service.hpp"
-#include "http/front/json.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/page/page_head.hpp"
-#include "http/sales/seller_account.hpp"
+#include "http/core/problem.hpp"
 #include "http/core/sessions.hpp"
 #include "http/core/standing.hpp"
-#include "http/core/problem.hpp"
+#include "http/front/json.hpp"
+#include "http/page/page_head.hpp"
+#include "http/sales/seller_account.hpp"
 
 namespace usher::http {
 

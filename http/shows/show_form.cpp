@@ -7,8 +7,8 @@
 #include "actors/market/shows/local_time.hpp"
 #include "base/text.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/shows/imports/cells.hpp"
 #include "http/shows/form_reader.hpp"
+#include "http/shows/imports/cells.hpp"
 #include "http/shows/offer_form.hpp"
 
 namespace usher::http {

@@ -7,8 +7,8 @@
 #include "http/front/ascii.hpp"
 #include "http/front/json.hpp"
 #include "http/page/page_head.hpp"
-#include "http/shows/show_access.hpp"
 #include "http/page/page_view.hpp"
+#include "http/shows/show_access.hpp"
 #include "http/shows/structured_data.hpp"
 
 namespace usher::http {

@@ -4,9 +4,9 @@
 
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/shared_reads.hpp"
+#include "http/core/inputs.hpp"
 #include "http/front/etag.hpp"
 #include "http/front/json.hpp"
-#include "http/core/inputs.hpp"
 #include "http/shows/show_access.hpp"
 #include "http/shows/show_view.hpp"
 

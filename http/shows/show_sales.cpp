@@ -3,12 +3,12 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/sales/order_service.hpp"
-#include "http/front/json.hpp"
 #include "http/core/downloads.hpp"
 #include "http/core/inputs.hpp"
-#include "http/shows/show_access.hpp"
+#include "http/front/json.hpp"
 #include "http/shows/extras_csv.hpp"
 #include "http/shows/sales_csv.hpp"
+#include "http/shows/show_access.hpp"
 
 namespace usher::http {
 namespace {

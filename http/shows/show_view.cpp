@@ -6,8 +6,8 @@
 #include "actors/market/shows/local_time.hpp"
 #include "http/front/etag.hpp"
 #include "http/front/json.hpp"
-#include "http/shows/occasion_view.hpp"
 #include "http/shows/description_html.hpp"
+#include "http/shows/occasion_view.hpp"
 #include "http/shows/seat_view.hpp"
 
 namespace usher::http {

@@ -1,14 +1,14 @@
 // The signed-in user's place on a show's waiting list: /api/shows/:id/waiting-list.
 #include "actors/market/shows/allocation/allocation_service.hpp"
+#include "http/core/inputs.hpp"
+#include "http/core/sessions.hpp"
+#include "http/core/standing.hpp"
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
 #include "http/sales/order_request.hpp"
-#include "http/core/inputs.hpp"
 #include "http/sales/payment_access.hpp"
-#include "http/core/sessions.hpp"
 #include "http/shows/show_access.hpp"
 #include "http/shows/waiting_room.hpp"
-#include "http/core/standing.hpp"
 
 namespace usher::http {
 namespace {

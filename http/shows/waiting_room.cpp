@@ -4,13 +4,13 @@
 
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/shows/waiting_room/waiting_rooms.hpp"
-#include "http/front/errors.hpp"
-#include "http/front/json.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
+#include "http/core/json_views.hpp"
 #include "http/core/sessions.hpp"
 #include "http/core/standing.hpp"
-#include "http/core/json_views.hpp"
+#include "http/front/errors.hpp"
+#include "http/front/json.hpp"
 
 namespace usher::http {
 namespace room_routes {

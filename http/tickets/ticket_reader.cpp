@@ -6,10 +6,10 @@
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_access.hpp"
-#include "http/front/bearer.hpp"
-#include "http/events/services.hpp"
-#include "http/core/sessions.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/sessions.hpp"
+#include "http/events/services.hpp"
+#include "http/front/bearer.hpp"
 
 namespace usher::http {
 namespace ticket_readers {

@@ -6,10 +6,10 @@
 
 #include "actors/market/domain/venues/venue.hpp"
 #include "base/text.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/text.hpp"
-#include "http/core/error_codes.hpp"
 
 namespace usher::http {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "http/front/json_value.hpp"
 #include "http/core/validation.hpp"
+#include "http/front/json_value.hpp"
 
 namespace usher::http {
 

@@ -5,17 +5,17 @@
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/shows/show_control.hpp"
 #include "actors/market/venues/venue_service.hpp"
-#include "http/front/json.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/shows/imports/cells.hpp"
-#include "http/shows/imports/seat_import.hpp"
-#include "http/venues/sites.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/listing.hpp"
-#include "http/core/sellers.hpp"
-#include "http/shows/show_access.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/sellers.hpp"
+#include "http/front/json.hpp"
+#include "http/shows/imports/cells.hpp"
+#include "http/shows/imports/seat_import.hpp"
 #include "http/shows/seat_view.hpp"
+#include "http/shows/show_access.hpp"
+#include "http/venues/sites.hpp"
 
 namespace usher::http {
 namespace venue_routes {

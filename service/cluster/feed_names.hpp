@@ -83,8 +83,3 @@ class FeedNames {
 };
 
 }  // namespace usher
-
-// Applications may rely on these includes. Usher's own build does not.
-#ifndef USHER_LEAN_HEADERS
-#include "actors/runtime/door.hpp"
-#endif

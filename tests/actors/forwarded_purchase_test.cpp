@@ -9,17 +9,17 @@
 #include <vector>
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/tickets/listings.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/tickets/listings.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/node.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/support/intent_gateway.hpp"
 #include "tests/support/led_by_hand.hpp"
 #include "tests/support/market_services.hpp"
 #include "tests/support/memory_links.hpp"
+#include "tests/support/memory_store.hpp"
 #include "tests/support/turn_by_turn.hpp"
 
 namespace forwarded_purchase_test {

@@ -11,15 +11,15 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
-#include "actors/market/tickets/listings.hpp"
 #include "actors/market/sales/sales.hpp"
 #include "actors/market/search/sale_scan.hpp"
 #include "actors/market/search/ticket_search.hpp"
+#include "actors/market/tickets/listings.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 #include "actors/runtime/projections/history.hpp"
 #include "actors/runtime/shard_map.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/support/counting_store.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace page_cost_test {
 

@@ -1,5 +1,5 @@
 // The coroutines that use cases and services are written in.
-#include "actors/market/core/task.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 #include <doctest/doctest.h>
 
@@ -9,7 +9,8 @@
 #include <thread>
 #include <vector>
 
-#include "actors/market/core/task_group.hpp"
+#include "actors/market/core/answers.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 
 namespace task_test {
 

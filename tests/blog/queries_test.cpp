@@ -9,7 +9,7 @@
 
 #include "actors/runtime/scheduling/actor_threads.hpp"
 #include "examples/blog/node.hpp"
-#include "persistence/memory_store.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace queries_test {
 

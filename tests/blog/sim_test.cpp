@@ -9,8 +9,8 @@
 #include "examples/blog/node.hpp"
 #include "examples/blog/queries.hpp"
 #include "persistence/journal/verify.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/sim/world.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace sim_test {
 

@@ -2,9 +2,9 @@
 #include <doctest/doctest.h>
 
 #include "actors/market/payments/stripe_amounts.hpp"
-#include "persistence/memory_store.hpp"
 #include "server/label.hpp"
 #include "server/settings.hpp"
+#include "tests/support/memory_store.hpp"
 #include "tests/support/source_folder.hpp"
 
 namespace prices_test {

@@ -1,9 +1,9 @@
 // The stored bytes of a ticket's changes and extensions, of signing keys and of staff links.
 #include "actors/market/core/codec.hpp"
-#include "actors/market/domain/shows/sale_progress.hpp"
 #include "actors/market/domain/admission/door_staff.hpp"
-#include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/domain/admission/ticket_keys.hpp"
+#include "actors/market/domain/shows/sale_progress.hpp"
+#include "actors/market/domain/tickets/ticket.hpp"
 #include "tests/codec/samples.hpp"
 #include "tests/support/golden.hpp"
 #include "tests/support/source_folder.hpp"

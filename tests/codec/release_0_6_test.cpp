@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/domain/events/subscription.hpp"
 #include "actors/market/domain/admission/door_staff.hpp"
+#include "actors/market/domain/events/subscription.hpp"
 #include "tests/codec/samples.hpp"
 #include "tests/support/golden.hpp"
 #include "tests/support/source_folder.hpp"

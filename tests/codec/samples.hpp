@@ -12,9 +12,9 @@
 #include "actors/market/audience/contacts.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/accounts/account.hpp"
-#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/ledger/seller.hpp"
 #include "actors/market/domain/ledger/treasury.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 
 namespace usher::test {

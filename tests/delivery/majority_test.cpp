@@ -14,8 +14,8 @@
 #include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/node.hpp"
 #include "actors/runtime/messages.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/support/fickle_core.hpp"
+#include "tests/support/memory_store.hpp"
 #include "tests/support/turn_by_turn.hpp"
 
 namespace majority_test {

@@ -37,7 +37,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
                  billing colour pricing production rejection seat_marks show show_merge ticket* voucher)
   fuzzed_sources(actors/market/domain bank_account basket_money questions)
   fuzzed_sources(actors/market countries gift_card_code plan_changes saved_hall)
-  fuzzed_sources(http/requests basket_forms order_additions sites)
+  fuzzed_sources(http basket_forms order_additions sites)
   fuzzed_sources(actors/market *codec currency_scale fingerprint local_time mime plan_layout
                  sealed_tokens sealing seat_picker seat_plan smtp_reply stripe_amounts stripe_balance
                  stripe_json stripe_metadata stripe_objects stripe_webhook ticket_code)
@@ -47,10 +47,11 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
                  message next_link public_event rate_limit text bearer client_address parser router
                  stream_answer)
   fuzzed_sources(service feed_cursor refusals)
-  fuzzed_sources(http/requests auth common_passwords cross_origin email idempotency office_forms order_request
-                 origin reason refund_request shows/* subscriptions validation)
-  fuzzed_sources(http/routes listing)
-  fuzzed_sources(http/views admission_view conditional description_html json_views page_parts
+  fuzzed_sources(http auth common_passwords cross_origin email idempotency office_forms order_request
+                 origin reason refund_request form_reader offer_form show_form subscription_forms
+                 validation)
+  fuzzed_sources(http/shows/imports *)
+  fuzzed_sources(http admission_view conditional description_html json_views listing page_parts
                  problem sale_view)
   target_compile_options(usher_fuzzed PUBLIC -O1 -fsanitize=fuzzer-no-link,address,undefined
                          -fno-sanitize-recover=undefined)

@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "http/front/base64.hpp"
 #include "http/core/auth.hpp"
+#include "http/front/base64.hpp"
 #include "tests/fuzz/target.hpp"
 
 namespace cookie_jwt_fuzz {

@@ -4,11 +4,11 @@
 #include <cstdlib>
 
 #include "actors/market/domain/sales/order_number.hpp"
+#include "http/core/conditional.hpp"
+#include "http/core/listing.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/public_event.hpp"
 #include "http/front/text.hpp"
-#include "http/core/listing.hpp"
-#include "http/core/conditional.hpp"
 #include "tests/fuzz/target.hpp"
 
 namespace ids_cursors_fuzz {

@@ -2,11 +2,11 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "http/front/text.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/validation.hpp"
+#include "http/front/text.hpp"
 #include "http/sales/order_request.hpp"
 #include "http/sales/refund_request.hpp"
-#include "http/core/validation.hpp"
 #include "tests/fuzz/target.hpp"
 
 namespace json_body_fuzz {

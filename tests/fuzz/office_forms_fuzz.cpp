@@ -6,9 +6,9 @@
 
 #include "actors/market/baskets/gift_card_code.hpp"
 #include "base/text.hpp"
-#include "http/front/text.hpp"
 #include "http/baskets/basket_forms.hpp"
 #include "http/core/office_forms.hpp"
+#include "http/front/text.hpp"
 #include "http/sales/order_additions.hpp"
 #include "tests/fuzz/target.hpp"
 

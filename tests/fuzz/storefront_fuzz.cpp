@@ -8,9 +8,9 @@
 #include "actors/market/domain/colour.hpp"
 #include "base/phrase.hpp"
 #include "http/core/office_forms.hpp"
-#include "http/shows/imports/picture_import.hpp"
 #include "http/page/page_parts.hpp"
 #include "http/shows/description_html.hpp"
+#include "http/shows/imports/picture_import.hpp"
 #include "tests/fuzz/target.hpp"
 
 namespace storefront_fuzz {

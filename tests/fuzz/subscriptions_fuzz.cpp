@@ -7,9 +7,9 @@
 #include <nlohmann/json.hpp>
 
 #include "actors/market/domain/events/subject.hpp"
+#include "http/events/subscription_forms.hpp"
 #include "http/front/public_event.hpp"
 #include "http/front/text.hpp"
-#include "http/events/subscription_forms.hpp"
 #include "tests/fuzz/target.hpp"
 #include "tests/fuzz/text_reference.hpp"
 

@@ -8,8 +8,8 @@
 
 #include <cstdlib>
 
-#include "http/front/base64.hpp"
 #include "http/core/token_cache.hpp"
+#include "http/front/base64.hpp"
 
 namespace auth_test {
 

@@ -4,8 +4,8 @@
 #include "actors/market/core/answers.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/runtime/routing/ask_frames.hpp"
-#include "http/core/reader.hpp"
 #include "http/core/problem.hpp"
+#include "http/core/reader.hpp"
 
 namespace usher::error_languages_test {
 

@@ -3,10 +3,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "http/front/text.hpp"
-#include "http/core/idempotency.hpp"
 #include "http/core/conditional.hpp"
+#include "http/core/idempotency.hpp"
 #include "http/core/json_views.hpp"
+#include "http/front/text.hpp"
 #include "http/shows/occasion_view.hpp"
 
 namespace views_test {

@@ -29,8 +29,8 @@
 #include "actors/cluster/membership/node_changes.hpp"
 #include "actors/cluster/membership/shard_members.hpp"
 #include "actors/cluster/membership/zones.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/models/explorer.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace members_test {
 

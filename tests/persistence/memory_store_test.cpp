@@ -1,5 +1,5 @@
 // The store in memory fails in the ways that a real one does.
-#include "persistence/memory_store.hpp"
+#include "tests/support/memory_store.hpp"
 
 #include "tests/persistence/stores.hpp"
 

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "persistence/journal.hpp"
-#include "persistence/memory_store.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace usher {
 

@@ -16,8 +16,8 @@
 #include <vector>
 
 #include "actors/runtime/replication/replicator.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/support/dice.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace usher::replicas {
 

@@ -17,9 +17,9 @@
 #include "persistence/journal/after_restore.hpp"
 #include "persistence/journal/copied_parts.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/support/built_files.hpp"
 #include "tests/support/counting_store.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace usher::scenes {
 

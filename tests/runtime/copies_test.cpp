@@ -10,7 +10,7 @@
 #include "persistence/journal/kept_rows.hpp"
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/memory_store.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace copies_test {
 

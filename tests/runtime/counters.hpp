@@ -14,7 +14,7 @@
 #include "actors/runtime/model/reminder.hpp"
 #include "actors/runtime/projections/replay.hpp"
 #include "actors/runtime/runtime_node.hpp"
-#include "persistence/memory_store.hpp"
+#include "tests/support/memory_store.hpp"
 #include "tests/support/turn_by_turn.hpp"
 
 namespace usher {

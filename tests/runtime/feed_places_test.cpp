@@ -11,9 +11,9 @@
 #include <string>
 #include <utility>
 
-#include "persistence/memory_store.hpp"
 #include "tests/support/counting_store.hpp"
 #include "tests/support/dice.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace feed_places_test {
 

@@ -6,9 +6,9 @@
 #include <memory>
 #include <string>
 
-#include "persistence/memory_store.hpp"
 #include "tests/persistence/stores.hpp"
 #include "tests/support/damaged_tables.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace members_test {
 

@@ -11,8 +11,8 @@
 
 #include "consensus/factory.hpp"
 #include "persistence/journal/verify.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/support/fickle_core.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace replicator_test {
 

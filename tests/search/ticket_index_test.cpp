@@ -9,16 +9,16 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
-#include "actors/market/tickets/listings.hpp"
 #include "actors/market/search/sale_scan.hpp"
 #include "actors/market/search/search_page.hpp"
+#include "actors/market/tickets/listings.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 #include "actors/runtime/shard_map.hpp"
 #include "base/bytes.hpp"
 #include "base/text.hpp"
 #include "persistence/key_layout.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/support/counting_store.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace ticket_index_test {
 

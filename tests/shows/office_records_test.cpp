@@ -1,8 +1,8 @@
 // The stored bytes of codes, invoicers and messages never change.
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/codes/voucher.hpp"
 #include "actors/market/domain/invoices/invoicer.hpp"
 #include "actors/market/domain/venues/venue.hpp"
-#include "actors/market/domain/codes/voucher.hpp"
 #include "tests/support/golden.hpp"
 #include "tests/support/source_folder.hpp"
 

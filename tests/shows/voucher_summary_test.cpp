@@ -2,8 +2,8 @@
 #include <random>
 
 #include "actors/market/codes/voucher_hosting.hpp"
-#include "actors/runtime/projections/audit.hpp"
-#include "actors/runtime/projections/copied.hpp"
+#include "actors/runtime/entities/audit.hpp"
+#include "actors/runtime/entities/copied.hpp"
 #include "tests/persistence/stores.hpp"
 #include "tests/support/before_upgrade.hpp"
 #include "tests/support/counting_store.hpp"

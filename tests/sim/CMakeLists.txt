@@ -1,7 +1,7 @@
 # The deterministic simulation: docs/internals/testing.md. The machine that it runs on knows no
 # application.
 add_library(usher_sim_world STATIC names.cpp world.cpp)
-target_link_libraries(usher_sim_world PUBLIC usher_runtime usher_explore)
+target_link_libraries(usher_sim_world PUBLIC usher_runtime usher_explore usher_memory_store)
 usher_one_unit(usher_sim_world)
 if(USHER_ASAN)
   # It looks into mailboxes; the end of CAF's queues is no element, but is cast to one. On the

@@ -4,9 +4,9 @@
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "tests/sim/describe.hpp"
 #include "tests/support/market_services.hpp"
 

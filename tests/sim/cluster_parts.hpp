@@ -25,12 +25,12 @@
 #include "actors/runtime/placement/witnesses.hpp"
 #include "actors/runtime/roles.hpp"
 #include "persistence/journal.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/sim/clients.hpp"
 #include "tests/sim/describe.hpp"
 #include "tests/sim/trace.hpp"
 #include "tests/sim/world.hpp"
 #include "tests/support/dice.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace usher::sim {
 

@@ -4,8 +4,8 @@
 #include <memory>
 
 #include "persistence/journal.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/sim/findings.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace usher::sim {
 

@@ -8,7 +8,6 @@
 #include "actors/market/wiring/node.hpp"
 #include "actors/runtime/messages.hpp"
 #include "persistence/journal.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/sim/clients.hpp"
 #include "tests/sim/cluster_simulation.hpp"
 #include "tests/sim/describe.hpp"
@@ -21,6 +20,7 @@
 #include "tests/sim/weather.hpp"
 #include "tests/sim/world.hpp"
 #include "tests/support/fickle_core.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace usher::sim {
 namespace {

@@ -9,7 +9,7 @@
 #include <iostream>
 #include <string_view>
 
-#include "actors/market/core/task_steps.hpp"
+#include "actors/runtime/tasks/task_steps.hpp"
 
 namespace {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher {
 

@@ -11,7 +11,7 @@
 #include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/other_shards.hpp"
 #include "actors/runtime/projections/offline.hpp"
-#include "persistence/memory_store.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace usher::testing {
 

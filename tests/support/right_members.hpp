@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "actors/runtime/placement/members.hpp"
-#include "persistence/memory_store.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace usher::test {
 

@@ -14,9 +14,9 @@
 #include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/node.hpp"
 #include "persistence/journal.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/support/eventually.hpp"
 #include "tests/support/market_services.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace usher::testing {
 

@@ -41,8 +41,8 @@ TEST_CASE("includes follow the arrows") {
 TEST_CASE("the two applications see the runtime, not each other") {
   CHECK(directions("examples/blog/blog.hpp", "actors/runtime/application.hpp").empty());
   CHECK(directions("examples/blog/routes.cpp", "http/front/router.hpp").empty());
-  for (const std::string header : {"actors/market/market.hpp", "http/routes.hpp",
-                                   "server/settings.hpp", "config/config.hpp"})
+  for (const std::string header :
+       {"actors/market/market.hpp", "http/routes.hpp", "server/settings.hpp", "config/config.hpp"})
     CHECK(directions("examples/blog/blog.hpp", header).size() == 1);
   CHECK(directions("examples/blog/model/blog.hpp", "actors/runtime/messages.hpp").size() == 1);
   CHECK(directions("examples/blog/model/blog.hpp", "persistence/journal.hpp").size() == 1);
@@ -121,11 +121,12 @@ TEST_CASE("an include against the arrows is named with its line") {
 
 TEST_CASE("an include starts at the root") {
   const std::set<std::string> paths = {"http/core/auth.hpp"};
-  CHECK(includes_not_from_the_root(
-            {"http/core/auth.cpp", "#include \"http/core/auth.hpp\"\n"}, paths)
-            .empty());
-  CHECK(includes_not_from_the_root({"http/core/auth.cpp", "#include \"auth.hpp\"\n"}, paths)
-            .size() == 1);
+  CHECK(
+      includes_not_from_the_root({"http/core/auth.cpp", "#include \"http/core/auth.hpp\"\n"}, paths)
+          .empty());
+  CHECK(
+      includes_not_from_the_root({"http/core/auth.cpp", "#include \"auth.hpp\"\n"}, paths).size() ==
+      1);
 }
 
 TEST_CASE("each library has its place, heavy ones stay out of headers") {

@@ -2,11 +2,12 @@
 
 #include "actors/market/accounts/account_hosting.hpp"
 #include "actors/market/accounts/address_streams.hpp"
-#include "actors/market/core/door_tasks.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
 

@@ -4,8 +4,9 @@
 #include <memory>
 #include <optional>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/accounts/account.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -1,8 +1,9 @@
 // The permanent record of what the operator and the members of organisations do.
 #pragma once
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/accounts/audit_entry.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -5,7 +5,8 @@
 #include <functional>
 #include <string>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

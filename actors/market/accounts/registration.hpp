@@ -2,8 +2,8 @@
 #pragma once
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -3,8 +3,8 @@
 #include "actors/market/admission/missed_takedowns.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
-#include "actors/market/tickets/hidden_listings.hpp"
 #include "actors/market/search/list_readers.hpp"
+#include "actors/market/tickets/hidden_listings.hpp"
 #include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/queries/list_query.hpp"
 

@@ -11,14 +11,15 @@
 #include "actors/market/admission/admission_lists.hpp"
 #include "actors/market/admission/test_sales.hpp"
 #include "actors/market/admission/ticket_code.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/door_tasks.hpp"
-#include "actors/market/tickets/hidden_listings.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/tickets/hidden_listings.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
 namespace admission_detail {

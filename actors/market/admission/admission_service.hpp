@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "actors/market/admission/key_ring.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/admission/door_staff.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -7,9 +7,9 @@
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/test_sales.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/local_time.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher {
 namespace entry_rules {

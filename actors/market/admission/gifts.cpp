@@ -4,12 +4,13 @@
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/task_group.hpp"
 #include "actors/market/core/upgrade.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/order_access.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 
 namespace usher {
 namespace gift_steps {

@@ -1,8 +1,9 @@
 // A holder returns free tickets, or a buyer returns paid ones on the show's terms.
 #pragma once
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/sales/payment_service.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

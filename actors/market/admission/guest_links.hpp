@@ -5,8 +5,8 @@
 #include <string>
 
 #include "actors/market/accounts/sealed_tokens.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -5,11 +5,12 @@
 
 #include "actors/market/admission/admission_hosting.hpp"
 #include "actors/market/admission/ticket_code.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 #include "base/bytes.hpp"
 
 namespace usher {

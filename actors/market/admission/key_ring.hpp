@@ -10,8 +10,9 @@
 #include <string_view>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/admission/ticket_keys.hpp"
+#include "actors/runtime/tasks/task.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher {

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "actors/market/admission/admission_service.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

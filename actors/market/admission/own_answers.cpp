@@ -5,8 +5,9 @@
 #include <set>
 #include <utility>
 
-#include "actors/market/core/task_group.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 
 namespace usher {
 namespace own_answers {

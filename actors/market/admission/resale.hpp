@@ -2,7 +2,8 @@
 #pragma once
 
 #include "actors/market/admission/admission_service.hpp"
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

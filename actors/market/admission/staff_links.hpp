@@ -6,9 +6,9 @@
 #include <functional>
 #include <optional>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/admission/door_staff.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

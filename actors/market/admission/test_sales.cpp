@@ -3,10 +3,11 @@
 #include <utility>
 
 #include "actors/market/admission/admission_service.hpp"
-#include "actors/market/core/task_group.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 
 namespace usher {
 

@@ -8,10 +8,10 @@
 #include <unordered_map>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -1,9 +1,9 @@
 #include "actors/market/admission/undo_admission.hpp"
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher {
 

@@ -3,9 +3,9 @@
 
 #include <optional>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -8,8 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/sales/order_filter.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -4,11 +4,11 @@
 #include <utility>
 
 #include "actors/market/audience/order_search.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher {
 namespace box_office {

@@ -4,9 +4,9 @@
 
 #include <vector>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -9,9 +9,9 @@
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/show_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "base/text.hpp"
 
 namespace usher {

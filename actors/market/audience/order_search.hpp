@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "actors/market/audience/audience_service.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

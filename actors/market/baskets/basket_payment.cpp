@@ -4,9 +4,9 @@
 #include <set>
 #include <utility>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/sealing.hpp"
-#include "actors/market/core/task_group.hpp"
 #include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
@@ -16,6 +16,7 @@
 #include "actors/market/sales/payment_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 
 namespace usher {
 namespace basket_payment {

@@ -4,8 +4,8 @@
 #include <set>
 #include <utility>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/task_group.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
@@ -20,6 +20,7 @@
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/show_summary.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 #include "base/text.hpp"
 
 namespace usher {

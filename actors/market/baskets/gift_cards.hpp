@@ -4,9 +4,9 @@
 #include <optional>
 #include <string>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

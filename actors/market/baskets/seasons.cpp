@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "actors/market/baskets/basket_plan.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/sealing.hpp"
-#include "actors/market/core/task_group.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
@@ -19,6 +19,7 @@
 #include "actors/market/shows/seating/seat_plan.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/venues/venue_service.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 
 namespace usher {
 namespace seasons {

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/domain/venues/season.hpp"
 #include "actors/market/domain/shows/show.hpp"
+#include "actors/market/domain/venues/season.hpp"
 #include "actors/market/sales/checkout.hpp"
 
 namespace usher {

@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/sealing.hpp"
-#include "actors/market/core/task_group.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/show_service.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 
 namespace usher {
 namespace code_uses {

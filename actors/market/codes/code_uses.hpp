@@ -6,9 +6,9 @@
 #include <variant>
 
 #include "actors/market/codes/voucher_service.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -4,12 +4,13 @@
 #include <utility>
 
 #include "actors/market/codes/voucher_hosting.hpp"
-#include "actors/market/core/door_tasks.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 #include "base/text.hpp"
 
 namespace usher {

@@ -4,8 +4,9 @@
 
 #include <string_view>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/codes/voucher.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

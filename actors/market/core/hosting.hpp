@@ -6,9 +6,9 @@
 #include <optional>
 #include <vector>
 
-#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/ledger/seller.hpp"
 #include "actors/market/domain/ledger/treasury.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/runtime/hosting.hpp"
 

@@ -23,10 +23,10 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/kept_deadline.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 #include "actors/runtime/codec/versioned.hpp"
 #include "actors/runtime/routing/ask_frames.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

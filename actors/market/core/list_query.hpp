@@ -8,11 +8,11 @@
 
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/runtime/codec/members.hpp"
 #include "actors/runtime/projections/history.hpp"
 #include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/queries/list_query.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

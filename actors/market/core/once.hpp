@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 #include "actors/runtime/model/request_key.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

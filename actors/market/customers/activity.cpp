@@ -5,9 +5,9 @@
 
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher::activity {
 namespace {

@@ -7,10 +7,10 @@
 #include "actors/market/customers/activity.hpp"
 #include "actors/market/customers/memberships.hpp"
 #include "actors/market/domain/sales/basket_money.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/show_control.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher {
 namespace blocking {

@@ -2,8 +2,8 @@
 // can be repeated after a failure. Below cluster version 13 they do nothing.
 #pragma once
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

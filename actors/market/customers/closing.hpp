@@ -2,9 +2,9 @@
 #pragma once
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -5,8 +5,8 @@
 
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher {
 

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

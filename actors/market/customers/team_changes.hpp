@@ -2,9 +2,9 @@
 // organisation, so it is revoked when its maker loses the right to make one.
 #pragma once
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/organisations/organisation.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

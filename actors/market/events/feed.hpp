@@ -8,13 +8,14 @@
 #include <variant>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/ids.hpp"
-#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/ledger/seller.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/runtime/answers.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

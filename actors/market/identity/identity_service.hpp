@@ -5,9 +5,9 @@
 #include <memory>
 #include <mutex>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/identity/identity.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

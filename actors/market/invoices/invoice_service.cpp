@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "actors/market/core/door_tasks.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/sealing.hpp"
@@ -11,6 +11,7 @@
 #include "actors/market/invoices/invoicer_hosting.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
 namespace invoice_query {

@@ -4,9 +4,10 @@
 #include <optional>
 #include <string>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/invoices/invoicer.hpp"
 #include "actors/market/domain/sales/order.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

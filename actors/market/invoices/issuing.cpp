@@ -3,13 +3,14 @@
 #include <map>
 #include <utility>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/rows.hpp"
-#include "actors/market/core/task_group.hpp"
 #include "actors/market/domain/sales/billing.hpp"
 #include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/invoices/seller_zone.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/show_summary.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 #include "base/hex.hpp"
 
 namespace usher {

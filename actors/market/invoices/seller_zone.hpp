@@ -6,11 +6,11 @@
 #include <span>
 #include <string>
 
-#include "actors/market/core/task.hpp"
-#include "actors/market/domain/organisations/organisation.hpp"
 #include "actors/market/domain/invoices/invoicer.hpp"
+#include "actors/market/domain/organisations/organisation.hpp"
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/task_group.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/position.hpp"
@@ -13,6 +13,7 @@
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/payment_service.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 
 namespace usher {
 namespace book_cases {

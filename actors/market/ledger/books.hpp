@@ -3,9 +3,9 @@
 
 #include <cstddef>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/sales/payment_service.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

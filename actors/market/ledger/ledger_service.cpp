@@ -2,7 +2,7 @@
 
 #include <map>
 
-#include "actors/market/core/door_tasks.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
@@ -12,6 +12,7 @@
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/runtime/replication/replicator.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 #include "persistence/journal/after_restore.hpp"
 
 namespace usher {

@@ -5,13 +5,14 @@
 #include <optional>
 #include <vector>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/money_rows.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/ledger/seller.hpp"
 #include "actors/market/domain/ledger/treasury.hpp"
 #include "actors/market/ledger/totals/ledger_lines.hpp"
 #include "actors/market/ledger/totals/month_totals.hpp"
 #include "actors/market/ledger/totals/show_sales.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -3,10 +3,10 @@
 // these use cases can be interrupted, repeated and run concurrently.
 #pragma once
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/ledger/seller.hpp"
 #include "actors/market/ledger/totals/month_totals.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -3,9 +3,9 @@
 
 #include <vector>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/ledger/reconciliation.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

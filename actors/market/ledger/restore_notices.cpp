@@ -5,10 +5,10 @@
 #include <map>
 
 #include "actors/market/domain/sales/position.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher {
 namespace restore_notices {

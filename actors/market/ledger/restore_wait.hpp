@@ -1,8 +1,8 @@
 // The wait of a restored shop, which does not know what it paid after its backup.
 #pragma once
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -11,9 +11,9 @@
 #include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/mail/basket_mail.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher {
 

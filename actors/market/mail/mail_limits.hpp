@@ -7,10 +7,10 @@
 #include <memory>
 #include <string>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/mail/mail_budget.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/mail/printer_pool.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/domain/occasion.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/domain/sales/bank_account.hpp"
 #include "actors/market/domain/shows/show_message.hpp"
 #include "actors/market/language/language.hpp"

@@ -6,15 +6,16 @@
 #include <utility>
 
 #include "actors/market/accounts/sealed_tokens.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/leader_calls.hpp"
-#include "actors/market/core/task_group.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/mail/mail_layout.hpp"
 #include "actors/market/mail/mail_limits.hpp"
 #include "actors/market/mail/mail_texts.hpp"
 #include "actors/market/mail/recipient.hpp"
 #include "actors/market/shows/calendar.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 #include "base/hex.hpp"
 #include "base/log/log.hpp"
 #include "base/text.hpp"

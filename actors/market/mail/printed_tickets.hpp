@@ -4,13 +4,13 @@
 #include <variant>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/money.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/language/language.hpp"
 #include "actors/market/mail/printing/ticket_pdf.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

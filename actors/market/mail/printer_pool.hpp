@@ -6,9 +6,10 @@
 #include <mutex>
 #include <string>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/mail/printing/document_pdf.hpp"
 #include "actors/runtime/scheduling/fair_queue.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

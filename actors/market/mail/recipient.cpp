@@ -4,13 +4,13 @@
 
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/organisations/organisation_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/paced_call.hpp"
 #include "actors/market/sales/payment_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "base/text.hpp"
 
 namespace usher {

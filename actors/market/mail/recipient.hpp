@@ -4,11 +4,11 @@
 #include <string>
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/domain/sales/contact.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

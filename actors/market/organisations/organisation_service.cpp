@@ -2,12 +2,13 @@
 
 #include <utility>
 
-#include "actors/market/core/door_tasks.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/organisations/organisation_hosting.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
 namespace organisation_query {

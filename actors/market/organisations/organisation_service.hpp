@@ -3,8 +3,9 @@
 
 #include <optional>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/organisations/organisation.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

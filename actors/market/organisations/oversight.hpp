@@ -6,10 +6,10 @@
 #include <string>
 
 #include "actors/market/core/once.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/accounts/audit_entry.hpp"
 #include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -5,8 +5,9 @@
 
 #include <cstdint>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/outbox/mail.hpp"
+#include "actors/runtime/tasks/task.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher {

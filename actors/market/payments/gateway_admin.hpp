@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "actors/market/domain/ledger/seller.hpp"
 #include "actors/market/domain/sales/books.hpp"
 #include "actors/market/domain/sales/order_parts.hpp"
-#include "actors/market/domain/ledger/seller.hpp"
 
 namespace usher {
 

@@ -4,16 +4,17 @@
 #include <utility>
 
 #include "actors/market/accounts/account_service.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/leader_calls.hpp"
 #include "actors/market/core/local_reads.hpp"
-#include "actors/market/core/task_group.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/waiting_room/waiting_rooms.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 
 namespace usher {
 

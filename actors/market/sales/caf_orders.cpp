@@ -1,13 +1,14 @@
 #include "actors/market/sales/caf_orders.hpp"
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/core/leader_calls.hpp"
 #include "actors/market/core/local_reads.hpp"
-#include "actors/market/core/task_group.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/sales/order_queries.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 
 namespace usher {
 

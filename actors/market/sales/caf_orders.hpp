@@ -1,10 +1,11 @@
 // OrderService over the actors.
 #pragma once
 
-#include "actors/market/core/task.hpp"
-#include "actors/market/tickets/limited_reservations.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/sales/caf_payments.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/tickets/limited_reservations.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

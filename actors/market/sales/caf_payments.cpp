@@ -4,8 +4,8 @@
 #include <memory>
 #include <utility>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/core/local_reads.hpp"
@@ -15,7 +15,6 @@
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/restore_wait.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/payments/checked_call.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
@@ -27,6 +26,8 @@
 #include "actors/market/sales/sales.hpp"
 #include "actors/market/sales/upgrade_checks.hpp"
 #include "actors/market/shows/show_summary.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
 namespace {

@@ -3,11 +3,12 @@
 
 #include <caf/actor.hpp>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/options.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/payment_service.hpp"
 #include "actors/runtime/door.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -7,7 +7,6 @@
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/decline_limit.hpp"
@@ -17,6 +16,7 @@
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "actors/market/shows/waiting_room/waiting_rooms.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher {
 

@@ -7,12 +7,13 @@
 #include <vector>
 
 #include "actors/market/codes/code_uses.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/once.hpp"
 #include "actors/market/core/standing.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 #include "actors/market/shows/waiting_room/waiting_rooms.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

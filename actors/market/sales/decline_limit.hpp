@@ -6,9 +6,10 @@
 #include <memory>
 #include <string>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/options.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/sales/decline_guard.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

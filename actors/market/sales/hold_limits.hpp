@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <optional>
 
-#include "actors/market/core/task.hpp"
-#include "actors/market/tickets/hold_counts.hpp"
 #include "actors/market/market.hpp"
+#include "actors/market/tickets/hold_counts.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -2,10 +2,10 @@
 
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/domain/sales/basket_money.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher {
 

@@ -1,9 +1,9 @@
 // Reading or ending an order on behalf of somebody. A caller who may not do so gets not_owner.
 #pragma once
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

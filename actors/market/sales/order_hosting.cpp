@@ -41,8 +41,7 @@ const UserId* payee_of(const Order::State& order, const PaymentId& id) {
 }
 
 void tell_of_dispute(MailBatch& mail, const OrderId& id, const Order::State& before,
-                     const UserId& payee, const Dispute& dispute,
-                     AddedField<bool, 13> is_late = {}) {
+                     const UserId& payee, const Dispute& dispute, AddedField<bool> is_late = {}) {
   if (payee.text.empty()) return;
   MailRequest request{.kind = MailKind::dispute_opened,
                       .to = payee,

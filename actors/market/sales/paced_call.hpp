@@ -5,10 +5,10 @@
 #include <memory>
 #include <utility>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/payments/gateway_admin.hpp"
 #include "actors/market/sales/payment_service.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

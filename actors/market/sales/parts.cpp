@@ -5,11 +5,12 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/core/task_group.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 
 namespace usher {
 namespace parts {

@@ -1,10 +1,10 @@
 // The messages between a basket and its parts. Each can be repeated, and a reminder does so.
 #pragma once
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

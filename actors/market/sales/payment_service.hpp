@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
-#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/ledger/seller.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -3,8 +3,9 @@
 // buyer has reserved it. Nodes of release 0.3.0 understand that too.
 #pragma once
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/sales/payment_service.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -2,8 +2,9 @@
 // holders miss it. The show's history tells which changes those are.
 #pragma once
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/shows/show_service.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

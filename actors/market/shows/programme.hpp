@@ -4,8 +4,9 @@
 #include <cstddef>
 #include <functional>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/shows/show_service.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "actors/market/core/door_tasks.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
@@ -17,6 +17,7 @@
 #include "actors/market/shows/show_hosting.hpp"
 #include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/queries/list_query.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
 

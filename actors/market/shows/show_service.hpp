@@ -6,10 +6,10 @@
 #include <memory>
 #include <string>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 #include "base/shared_calls.hpp"
 
 namespace usher {

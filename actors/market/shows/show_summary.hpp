@@ -7,13 +7,13 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/money.hpp"
 #include "actors/market/domain/occasion.hpp"
 #include "actors/market/domain/questions.hpp"
 #include "actors/market/domain/shows/entry_rule.hpp"
 #include "actors/market/domain/shows/show_message.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

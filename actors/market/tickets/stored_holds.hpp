@@ -4,8 +4,9 @@
 
 #include <vector>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/tickets/hold_counts.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

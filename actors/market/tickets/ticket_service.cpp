@@ -1,14 +1,15 @@
 #include "actors/market/tickets/ticket_service.hpp"
 
-#include "actors/market/core/door_tasks.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/making.hpp"
 #include "actors/market/core/upgrade.hpp"
+#include "actors/market/search/list_readers.hpp"
 #include "actors/market/tickets/limited_reservations.hpp"
 #include "actors/market/tickets/listings.hpp"
-#include "actors/market/search/list_readers.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 #include "base/text.hpp"
 
 namespace usher {

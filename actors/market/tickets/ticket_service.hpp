@@ -5,10 +5,11 @@
 #include <optional>
 #include <vector>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/once.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
 #include "actors/market/search/ticket_search.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

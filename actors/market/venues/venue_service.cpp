@@ -2,12 +2,13 @@
 
 #include <utility>
 
-#include "actors/market/core/door_tasks.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/venues/venue_hosting.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
 

@@ -5,11 +5,11 @@
 #include <optional>
 #include <string>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/seat_marks.hpp"
 #include "actors/market/domain/venues/venue.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

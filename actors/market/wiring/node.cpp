@@ -10,7 +10,7 @@
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/audience/audience_service.hpp"
 #include "actors/market/codes/code_uses.hpp"
-#include "actors/market/core/door_tasks.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/leader_calls.hpp"
 #include "actors/market/customers/closing.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
@@ -19,7 +19,6 @@
 #include "actors/market/invoices/invoice_service.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/mail/recipient.hpp"
 #include "actors/market/organisations/organisation_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
@@ -35,6 +34,7 @@
 #include "actors/market/shows/allocation/stock_cache.hpp"
 #include "actors/market/shows/productions/dates.hpp"
 #include "actors/market/shows/show_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/venues/venue_service.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/queries/log_tail.hpp"
@@ -42,6 +42,7 @@
 #include "actors/runtime/runtime_node.hpp"
 #include "actors/runtime/scheduling/fair_line.hpp"
 #include "actors/runtime/scheduling/worker_pool.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
 

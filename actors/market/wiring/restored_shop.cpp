@@ -10,7 +10,7 @@
 #include "actors/market/events/subscription_rows.hpp"
 #include "actors/market/ledger/backup_time.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
-#include "actors/runtime/projections/copied.hpp"
+#include "actors/runtime/entities/copied.hpp"
 #include "actors/runtime/projections/offline.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/shard_map.hpp"

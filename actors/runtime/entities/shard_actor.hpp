@@ -21,14 +21,3 @@ caf::actor spawn_shard_actor(caf::actor_system& system, const Runtime& runtime, 
 }
 
 }  // namespace usher
-
-// Applications may rely on these includes. Usher's own build does not.
-#ifndef USHER_LEAN_HEADERS
-#include <caf/actor_system.hpp>
-#include <caf/response_promise.hpp>
-
-#include "actors/runtime/entities/locks.hpp"
-#include "actors/runtime/entities/reminder_actor.hpp"
-#include "actors/runtime/entities/residents.hpp"
-#include "actors/runtime/steady_time.hpp"
-#endif

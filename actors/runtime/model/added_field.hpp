@@ -1,9 +1,10 @@
 // An optional member that was appended to a struct after the struct was first stored or sent:
 //
-//   AddedField<std::string, 13> subtitle = {};
+//   AddedField<std::string, 15> subtitle = {};
 //
-// `Since` is the link_version of the first release that has it. It is used like a std::optional,
-// and needs no new schema in a codec that is built on actors/runtime/codec/versioned.hpp.
+// It is used like a std::optional, and needs no new schema in a codec that is built on
+// actors/runtime/codec/versioned.hpp. `Since` is the link_version of the first release that has it.
+// The number is not stored, and is removed once the previous release has the field.
 #pragma once
 
 #include <cstdint>
@@ -12,10 +13,8 @@
 
 namespace usher {
 
-template <class T, std::uint16_t Since>
+template <class T, std::uint16_t Since = 0>
 struct AddedField : std::optional<T> {
-  static_assert(Since > 12, "nodes of link version 12 and below read no added fields");
-
   using std::optional<T>::optional;
   AddedField() = default;
   AddedField(std::optional<T> other) : std::optional<T>{std::move(other)} {}

@@ -88,9 +88,3 @@ class LogTail {
 };
 
 }  // namespace usher
-
-// Applications may rely on these includes. Usher's own build does not.
-#ifndef USHER_LEAN_HEADERS
-#include <caf/actor.hpp>
-#include <caf/fwd.hpp>
-#endif

@@ -4,7 +4,7 @@
 // counted and logged; `usher cluster verify` shows where it begins.
 //
 // Answers come from snapshots and rows, though. So each node also holds these against its own
-// records, in all shards (actors/runtime/projections/audit.hpp): if all do, they are alike on all.
+// records, in all shards (actors/runtime/entities/audit.hpp): if all do, they are alike on all.
 #pragma once
 
 #include <atomic>

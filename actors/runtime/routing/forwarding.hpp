@@ -352,8 +352,3 @@ void send_to_leader(const Runtime& runtime, Message<A> message) {
 }
 
 }  // namespace usher
-
-// Applications may rely on these includes. Usher's own build does not.
-#ifndef USHER_LEAN_HEADERS
-#include <caf/actor_clock.hpp>
-#endif

@@ -13,10 +13,6 @@
 #include <unordered_set>
 #include <utility>
 
-#ifndef USHER_LEAN_HEADERS
-#include "actors/runtime/scheduling/unlogged_worker.hpp"
-#endif
-
 namespace usher {
 
 // Hands everything on to the clock that runs, except what concerns nobody. Any thread. (It is of

@@ -11,11 +11,11 @@
 
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
+#include "http/core/validation.hpp"
 #include "http/shows/imports/number_gaps.hpp"
 #include "http/shows/imports/seat_columns.hpp"
 #include "http/shows/imports/seat_file.hpp"
 #include "http/shows/imports/text_cursor.hpp"
-#include "http/core/validation.hpp"
 
 namespace usher::http {
 

@@ -1,11 +1,11 @@
 #include "tests/explore/slot/crowd.hpp"
 
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/payment_service.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
 #include "actors/market/shows/show_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 #include "tests/sim/describe.hpp"
 
 namespace usher::explore::slot {

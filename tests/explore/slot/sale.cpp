@@ -5,12 +5,12 @@
 
 #include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/node.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/explore/slot/crowd.hpp"
 #include "tests/explore/slot/mutations.hpp"
 #include "tests/sim/describe.hpp"
 #include "tests/sim/disk_checks.hpp"
 #include "tests/sim/world.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace usher::explore::slot {
 namespace {

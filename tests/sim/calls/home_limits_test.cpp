@@ -1,12 +1,13 @@
 // The limits on a buyer's holds and on mail hold for the whole cluster, although one node counts.
 #include <doctest/doctest.h>
 
-#include "actors/market/core/task_group.hpp"
-#include "actors/market/tickets/hold_counts.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/mail/mail_budget.hpp"
 #include "actors/market/mail/mail_shards.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/order_service.hpp"
+#include "actors/market/tickets/hold_counts.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 #include "tests/sim/calls/show_cluster.hpp"
 #include "tests/support/before_upgrade.hpp"
 

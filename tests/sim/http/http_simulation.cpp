@@ -10,7 +10,6 @@
 #include "actors/market/wiring/node.hpp"
 #include "http/core/sessions.hpp"
 #include "persistence/journal.hpp"
-#include "persistence/memory_store.hpp"
 #include "tests/sim/describe.hpp"
 #include "tests/sim/disk_checks.hpp"
 #include "tests/sim/ending.hpp"
@@ -22,6 +21,7 @@
 #include "tests/sim/oracle.hpp"
 #include "tests/sim/weather.hpp"
 #include "tests/sim/world.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace usher::sim {
 namespace {

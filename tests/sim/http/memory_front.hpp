@@ -7,9 +7,9 @@
 #include <string>
 #include <utility>
 
+#include "http/core/context.hpp"
 #include "http/front/net/front_state.hpp"
 #include "http/front/net/io_thread.hpp"
-#include "http/core/context.hpp"
 #include "http/routes.hpp"
 #include "tests/sim/http/memory_connection.hpp"
 

@@ -6,7 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
+#include "actors/runtime/tasks/task.hpp"
 #include "tests/sim/cluster_parts.hpp"
 #include "tests/sim/payments/model_gateway.hpp"
 

@@ -9,8 +9,8 @@
 #include <utility>
 #include <variant>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher::sim::shop {
 

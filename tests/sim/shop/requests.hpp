@@ -7,10 +7,10 @@
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/core/money_rows.hpp"
 #include "actors/market/domain/shows/show.hpp"
-#include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/sales/payment_service.hpp"
+#include "actors/market/tickets/ticket_service.hpp"
 
 namespace usher::sim::shop::request {
 

@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
-#include "persistence/memory_store.hpp"
 #include "tests/sim/findings.hpp"
 #include "tests/support/dice.hpp"
+#include "tests/support/memory_store.hpp"
 
 namespace usher::sim::shop {
 

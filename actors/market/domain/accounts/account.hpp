@@ -72,11 +72,11 @@ struct Account {
     UserId user;
     std::string email;          // as it was typed (blanks trimmed), for display
     std::string password_hash;  // self-describing: algorithm, parameters, salt, hash
-    AddedField<Registration, 13> registration = {};  // if the user's id names the stream
-    AddedField<std::string, 13> language = {};
+    AddedField<Registration> registration = {};  // if the user's id names the stream
+    AddedField<std::string> language = {};
     // An alias is no user. It holds an address in that address's slot for an account elsewhere.
-    AddedField<UserId, 13> alias_of = {};
-    AddedField<bool, 14> is_proved = {};  // true or empty: by a mailed link, without a password
+    AddedField<UserId> alias_of = {};
+    AddedField<bool> is_proved = {};  // true or empty: by a mailed link, without a password
     bool operator==(const SignUp&) const = default;
   };
   // Ends every session that was given out so far, on all devices. Two clients may ask with sessions
@@ -94,37 +94,32 @@ struct Account {
     // If it has changed since, the command is rejected as stale_version.
     std::string checked_hash = {};
     std::string new_hash = {};
-    AddedField<bool, 13> by_operator = {};  // true or empty: it may close a blocked account
+    AddedField<bool> by_operator = {};  // true or empty: it may close a blocked account
     // For close: how long requests of the account's sessions may still take effect. Without it,
     // the address is erased at once.
-    AddedField<DurationMs, 13> grace_ms = {};
+    AddedField<DurationMs> grace_ms = {};
     bool operator==(const Update&) const = default;
   };
   // The sender has found nothing on sale, and no ticket that has yet to be mailed.
   struct FinishClosing {
-    static constexpr std::uint16_t since = 13;
     bool is_after_grace = false;  // otherwise the address is erased, but another check follows
     bool operator==(const FinishClosing&) const = default;
   };
   struct Remind {
-    static constexpr std::uint16_t since = 13;
     ReminderName name = ReminderName::closing;
     bool operator==(const Remind&) const = default;
   };
   struct SetLanguage {
-    static constexpr std::uint16_t since = 13;
     std::string language;
     bool operator==(const SetLanguage&) const = default;
   };
   // Before the alias exists, so that a closing finds it. Only the newest one can become the
   // address.
   struct AddAlias {
-    static constexpr std::uint16_t since = 13;
     UserId alias;
     bool operator==(const AddAlias&) const = default;
   };
   struct ChangeAddress {
-    static constexpr std::uint16_t since = 13;
     UserId alias;
     std::string address;  // normalised
     std::string email;
@@ -134,24 +129,20 @@ struct Account {
   // The sender has seen a mailed link, and either the account's password or one of its sessions.
   // Without those it must remove the password, which ends every session.
   struct Prove {
-    static constexpr std::uint16_t since = 14;
     std::uint64_t session_version = 0;  // as the sender has read it; otherwise stale_version
     bool removes_password = false;
     bool operator==(const Prove&) const = default;
   };
-  struct SetSecondFactor {  // ends every session
-    static constexpr std::uint16_t since = 14;
+  struct SetSecondFactor {               // ends every session
     std::uint64_t session_version = 0;   // as in Prove
     std::optional<SecondFactor> factor;  // nullopt removes it
     bool operator==(const SetSecondFactor&) const = default;
   };
   // Comes before a code from the app is checked, so that concurrent guesses all count.
   struct CountAttempt {
-    static constexpr std::uint16_t since = 14;
     bool operator==(const CountAttempt&) const = default;
   };
   struct UseCode {  // either the time step of a code that the sender has checked, or a digest
-    static constexpr std::uint16_t since = 14;
     std::uint64_t step = 0;
     std::string recovery_digest = {};
     bool operator==(const UseCode&) const = default;
@@ -165,8 +156,8 @@ struct Account {
     std::string email;
     std::string password_hash;
     TimeMs at;
-    AddedField<std::uint64_t, 13> place = {};  // then the two texts are in DetailsSet
-    AddedField<UserId, 13> alias_of = {};
+    AddedField<std::uint64_t> place = {};  // then the two texts are in DetailsSet
+    AddedField<UserId> alias_of = {};
     bool operator==(const SignedUp&) const = default;
   };
   struct SignedOut {
@@ -179,7 +170,7 @@ struct Account {
     Change change = Change::confirm_address;
     std::string new_hash;
     TimeMs at = 0;
-    AddedField<TimeMs, 13> grace_until = {};  // of close
+    AddedField<TimeMs> grace_until = {};  // of close
     bool operator==(const Updated&) const = default;
   };
   struct DetailsSet {
@@ -234,16 +225,16 @@ struct Account {
     bool was_closed = false;  // also after such a sign-up
     std::vector<TimeMs> confirmations_requested = {};  // the last links_max of each
     std::vector<TimeMs> resets_requested = {};
-    AddedField<std::string, 13> address = {};   // normalised, if DetailsSet has given it
-    AddedField<Closing, 13> closing = {};       // from the closing until its last check
-    AddedField<std::string, 13> language = {};  // of its mail
-    AddedField<UserId, 13> alias_of = {};
-    AddedField<std::vector<UserId>, 13> aliases = {};  // oldest first; never an empty list
-    AddedField<TimeMs, 13> address_changed_at = {};
+    AddedField<std::string> address = {};   // normalised, if DetailsSet has given it
+    AddedField<Closing> closing = {};       // from the closing until its last check
+    AddedField<std::string> language = {};  // of its mail
+    AddedField<UserId> alias_of = {};
+    AddedField<std::vector<UserId>> aliases = {};  // oldest first; never an empty list
+    AddedField<TimeMs> address_changed_at = {};
     // True or empty: whoever can sign in also reads the address's mail. `confirmed` says less,
     // because the address's owner may have confirmed somebody else's sign-up.
-    AddedField<bool, 14> is_proved = {};
-    AddedField<SecondFactor, 14> second_factor = {};
+    AddedField<bool> is_proved = {};
+    AddedField<SecondFactor> second_factor = {};
     bool operator==(const State&) const = default;
     [[nodiscard]] bool has_password() const { return !password_hash.empty(); }
     [[nodiscard]] bool is_active() const { return !blocked && !closed; }

@@ -67,8 +67,8 @@ struct AuditEntry {
     std::string reason;
     std::string client;  // the operator's network address
     TimeMs at = 0;
-    AddedField<MemberAction, 14> member = {};
-    AddedField<UserId, 14> by = {};  // the operator's account; empty for the token
+    AddedField<MemberAction> member = {};
+    AddedField<UserId> by = {};  // the operator's account; empty for the token
     bool operator==(const State&) const = default;
   };
   struct Record {

@@ -22,7 +22,7 @@ struct SigningKey {
   TimeMs signs_from = 0;
   bool revoked = false;
   // The seed, encrypted under the shop's data key. `seed` is then stored as zeros.
-  AddedField<std::string, 13> sealed_seed = {};
+  AddedField<std::string> sealed_seed = {};
   bool operator==(const SigningKey&) const = default;
   [[nodiscard]] Number number() const { return {public_key[0], public_key[1]}; }
   [[nodiscard]] bool has_seed() const { return !sealed_seed || seed != decltype(seed){}; }

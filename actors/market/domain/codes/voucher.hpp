@@ -100,7 +100,6 @@ struct Voucher {
     bool operator==(const Remind&) const = default;
   };
   struct AddSibling {  // rejected as code_exists for the voucher's own scope
-    static constexpr std::uint16_t since = 14;
     Scope scope;
     bool operator==(const AddSibling&) const = default;
   };
@@ -111,7 +110,7 @@ struct Voucher {
     std::string text;
     Terms terms;
     TimeMs at = 0;
-    AddedField<Scope, 14> new_sibling = {};
+    AddedField<Scope> new_sibling = {};
     bool operator==(const Defined&) const = default;
   };
   struct Reserved {  // or postponed
@@ -134,7 +133,7 @@ struct Voucher {
     std::vector<Reservation> reservations;  // in the order of their last events
     std::uint64_t repeats = 0;              // the reservations beyond the first of each order
     std::uint64_t omitted = 0;              // the reservations that a summary leaves out
-    AddedField<std::vector<Scope>, 14> siblings = {};
+    AddedField<std::vector<Scope>> siblings = {};
     bool operator==(const State&) const = default;
 
     [[nodiscard]] bool has_sibling(const Scope& scope) const;

@@ -31,7 +31,6 @@ struct ShopFile {
     bool operator==(const State&) const = default;
   };
   struct Store {
-    static constexpr std::uint16_t since = 13;
     State file;
     bool operator==(const Store&) const = default;
   };
@@ -73,32 +72,28 @@ struct ShopIdentity {
   };
   struct State {
     Details details = {};
-    std::vector<File> files = {};                        // by part
-    AddedField<std::vector<UserId>, 14> operators = {};  // oldest first; never an empty list
+    std::vector<File> files = {};                    // by part
+    AddedField<std::vector<UserId>> operators = {};  // oldest first; never an empty list
     bool operator==(const State&) const = default;
     [[nodiscard]] bool has_operator(const UserId& user) const;
     [[nodiscard]] std::optional<ShopFileId> file(ShopPart part) const;
   };
 
   struct SetDetails {
-    static constexpr std::uint16_t since = 13;
     Details details;
     bool operator==(const SetDetails&) const = default;
   };
   struct SetFile {
-    static constexpr std::uint16_t since = 13;
     ShopPart part = ShopPart::logo;
     std::optional<ShopFileId> id;
     bool operator==(const SetFile&) const = default;
   };
   struct AddOperator {  // beyond operators_max: organisation_limit
-    static constexpr std::uint16_t since = 14;
     UserId user;
     bool must_be_first = false;  // otherwise already_exists
     bool operator==(const AddOperator&) const = default;
   };
   struct RemoveOperator {
-    static constexpr std::uint16_t since = 14;
     UserId user;
     bool operator==(const RemoveOperator&) const = default;
   };

@@ -52,7 +52,6 @@ struct Invoicer {
     bool operator==(const FinishBatch&) const = default;
   };
   struct SetBank {
-    static constexpr std::uint16_t since = 14;
     std::optional<BankAccount> bank;
     bool operator==(const SetBank&) const = default;
   };
@@ -82,7 +81,7 @@ struct Invoicer {
     Series live;
     Series test;
     std::vector<Document> batch;
-    AddedField<BankAccount, 14> bank = {};  // for orders that are paid later
+    AddedField<BankAccount> bank = {};  // for orders that are paid later
     bool operator==(const State&) const = default;
   };
 

@@ -100,20 +100,17 @@ struct Seller {
   };
   // Starts next_step(), if there is one. Ask it with the version that was read before the standing.
   struct StartStep {
-    static constexpr std::uint16_t since = 13;
     PayoutId id;
     PayeeStanding standing;
     bool operator==(const StartStep&) const = default;
   };
   // Posts what is new in them, and finishes the step if they show it done.
   struct RecordTransfers {
-    static constexpr std::uint16_t since = 13;
     UserId payee;
     std::vector<Transfer> transfers;
     bool operator==(const RecordTransfers&) const = default;
   };
   struct FinishStep {
-    static constexpr std::uint16_t since = 13;
     PayoutId id;
     std::string refusal = {};  // empty: it is done
     bool operator==(const FinishStep&) const = default;
@@ -142,7 +139,7 @@ struct Seller {
 
   struct State {
     std::vector<PayoutAccount> accounts;
-    AddedField<Payouts, 13> payouts = {};
+    AddedField<Payouts> payouts = {};
     bool operator==(const State&) const = default;
     [[nodiscard]] const PayoutAccount* account_in(PaymentMode mode) const;
     [[nodiscard]] std::optional<PayoutStep> next_step(const PayeeStanding& standing,

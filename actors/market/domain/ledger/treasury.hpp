@@ -39,7 +39,7 @@ struct Treasury {
     // the start of the part.
     TimeMs day = 0;
     Money total;
-    AddedField<Money, 14> paid_out = {};  // to the shop's bank, less what came from it; never zero
+    AddedField<Money> paid_out = {};  // to the shop's bank, less what came from it; never zero
     // If set, `total` is no fee. It is `foreign`, or the gateway's name for a kind of change.
     AddedField<std::string, 15> category = {};
     bool operator==(const DayCosts&) const = default;
@@ -50,18 +50,15 @@ struct Treasury {
     }
   };
 
-  struct Open {  // changes nothing if it exists, unless its restore is undated
-    static constexpr std::uint16_t since = 13;
-    TimeMs started_at = 0;                  // of the node, which becomes the time of a restore
+  struct Open {             // changes nothing if it exists, unless its restore is undated
+    TimeMs started_at = 0;  // of the node, which becomes the time of a restore
     std::optional<TimeMs> backup_end = {};  // set if a backup without a treasury was restored
     bool operator==(const Open&) const = default;
   };
   struct FinishRestore {  // reconciliation has caught up with the gateway
-    static constexpr std::uint16_t since = 13;
     bool operator==(const FinishRestore&) const = default;
   };
   struct RecordCosts {  // all of that day so far
-    static constexpr std::uint16_t since = 13;
     DayCosts costs;
     bool operator==(const RecordCosts&) const = default;
   };
@@ -74,13 +71,13 @@ struct Treasury {
 
   struct RestoreChanged {
     std::optional<TimeMs> restored_at;
-    AddedField<TimeMs, 13> backup_end = {};
+    AddedField<TimeMs> backup_end = {};
     bool operator==(const RestoreChanged&) const = default;
   };
   struct CostsChanged {
     DayCosts costs;
-    Entry entry;                         // without postings if only the payouts have changed
-    AddedField<Entry, 14> payouts = {};  // for a venue's books
+    Entry entry;                     // without postings if only the payouts have changed
+    AddedField<Entry> payouts = {};  // for a venue's books
     bool operator==(const CostsChanged&) const = default;
   };
   struct VenueSet {
@@ -94,7 +91,7 @@ struct Treasury {
     std::vector<DayCosts> costs = {};        // oldest first
     // The time of the backup's last record. Another restore before the reconciliation keeps it,
     // because what the first one lost is still to be recovered.
-    AddedField<TimeMs, 13> backup_end = {};
+    AddedField<TimeMs> backup_end = {};
     // True or empty: the shop sells its own tickets. An export without a running node reads it.
     AddedField<bool, 15> is_venue = {};
     bool operator==(const State&) const = default;

@@ -82,7 +82,7 @@ struct Organisation {
   struct Rename {
     UserId by;
     std::string name;
-    AddedField<bool, 14> keeps_approval = {};  // true or empty
+    AddedField<bool> keeps_approval = {};  // true or empty
     bool operator==(const Rename&) const = default;
   };
   struct Invite {  // replaces an open invitation to the same address
@@ -100,7 +100,7 @@ struct Organisation {
   struct Join {  // it changes nothing for somebody who is a member already
     UserId user;
     InvitationId invitation;
-    AddedField<std::string, 14> address = {};  // the user's, if it must be the invited one
+    AddedField<std::string> address = {};  // the user's, if it must be the invited one
     bool operator==(const Join&) const = default;
   };
   struct SetRole {
@@ -137,7 +137,6 @@ struct Organisation {
     bool operator==(const Remind&) const = default;
   };
   struct RequireSecondFactor {
-    static constexpr std::uint16_t since = 14;
     UserId by;
     bool is_required = false;
     bool operator==(const RequireSecondFactor&) const = default;
@@ -145,14 +144,12 @@ struct Organisation {
   // Somebody else may have used the account, so its open invitations end. If it has changed hands,
   // so do its API keys, and the other members of its own organisation are removed.
   struct Distrust {
-    static constexpr std::uint16_t since = 14;
     UserId user;
     bool has_changed_hands = false;
     bool operator==(const Distrust&) const = default;
   };
   struct GiveBack {  // by the operator: the user replaces all owners, and every key and invitation
                      // ends
-    static constexpr std::uint16_t since = 14;
     UserId user;
     bool operator==(const GiveBack&) const = default;
   };
@@ -226,8 +223,8 @@ struct Organisation {
     std::vector<TimeMs> invited_at;  // of the last invitations_per_day_max
     std::vector<ApiKey> keys;
     Standing standing;
-    bool is_personal = false;                       // a user's own
-    AddedField<bool, 14> needs_second_factor = {};  // true or empty
+    bool is_personal = false;                   // a user's own
+    AddedField<bool> needs_second_factor = {};  // true or empty
     bool operator==(const State&) const = default;
 
     [[nodiscard]] const Member* member(const UserId& user) const;

@@ -169,19 +169,19 @@ struct MailRequest {
   std::string title = {};
   Money amount = {};
   std::uint64_t quantity = 1;
-  TimeMs until = 0;                       // when its link or offer expires; 0: never
-  AddedField<bool, 13> by_operator = {};  // true or empty
-  AddedField<TimeMs, 13> answer_by = {};
-  AddedField<bool, 13> is_late = {};  // true or empty: its cause is older than cluster version 13
-  AddedField<bool, 13> is_inquiry = {};   // true or empty
-  AddedField<bool, 13> is_appeal = {};    // true or empty
-  AddedField<bool, 13> is_not_owed = {};  // true or empty: the shop does not repeat the refund
-  AddedField<bool, 14> is_bulk = {};      // true or empty: it waits for all other mail
-  AddedField<bool, 14> is_repeat = {};    // true or empty: the order's confirmation was sent before
-  AddedField<OwnerNotice, 14> notice = {};
-  AddedField<std::string, 14> language = {};
-  AddedField<bool, 14> is_counter_money = {};  // true or empty: no card can be refunded
-  AddedField<bool, 14> is_by_basket = {};      // true or empty: a gift card may get a refund first
+  TimeMs until = 0;                   // when its link or offer expires; 0: never
+  AddedField<bool> by_operator = {};  // true or empty
+  AddedField<TimeMs> answer_by = {};
+  AddedField<bool> is_late = {};      // true or empty: its cause is older than cluster version 13
+  AddedField<bool> is_inquiry = {};   // true or empty
+  AddedField<bool> is_appeal = {};    // true or empty
+  AddedField<bool> is_not_owed = {};  // true or empty: the shop does not repeat the refund
+  AddedField<bool> is_bulk = {};      // true or empty: it waits for all other mail
+  AddedField<bool> is_repeat = {};    // true or empty: the order's confirmation was sent before
+  AddedField<OwnerNotice> notice = {};
+  AddedField<std::string> language = {};
+  AddedField<bool> is_counter_money = {};  // true or empty: no card can be refunded
+  AddedField<bool> is_by_basket = {};      // true or empty: a gift card may get a refund first
   bool operator==(const MailRequest&) const = default;
 };
 
@@ -222,17 +222,15 @@ struct Mail {
   };
   struct Finish {
     MailOutcome outcome = MailOutcome::sent;
-    AddedField<std::string, 13> error = {};  // set: it stays in the operator's list of failed mail
+    AddedField<std::string> error = {};  // set: it stays in the operator's list of failed mail
     bool operator==(const Finish&) const = default;
   };
   // Puts a failed mail back into the outbox, and makes a waiting one due now.
   struct Resend {
-    static constexpr std::uint16_t since = 13;
     bool operator==(const Resend&) const = default;
   };
   // For a mail that no other event calls for. A repeat changes nothing.
   struct Queue {
-    static constexpr std::uint16_t since = 13;
     MailRequest request;
     std::string address = {};  // instead of the user's; it is erased with the outcome
     std::optional<OrderId> order = {};
@@ -243,7 +241,7 @@ struct Mail {
   struct Queued {
     MailRequest request;
     TimeMs at = 0;
-    AddedField<OrderId, 13> order = {};  // under which support finds it; in the same slot
+    AddedField<OrderId> order = {};  // under which support finds it; in the same slot
     bool operator==(const Queued&) const = default;
   };
   struct Deferred {
@@ -258,7 +256,7 @@ struct Mail {
   };
   struct Finished {
     MailOutcome outcome = MailOutcome::sent;
-    AddedField<Failed, 13> failure = {};
+    AddedField<Failed> failure = {};
     bool operator==(const Finished&) const = default;
   };
   struct Requeued {
@@ -284,9 +282,9 @@ struct Mail {
     std::uint64_t attempts = 0;
     std::string error;
     std::optional<MailOutcome> outcome;
-    AddedField<TimeMs, 13> failed_at = {};
-    AddedField<OrderId, 13> order = {};
-    AddedField<std::string, 13> address = {};  // an empty text once it is erased
+    AddedField<TimeMs> failed_at = {};
+    AddedField<OrderId> order = {};
+    AddedField<std::string> address = {};  // an empty text once it is erased
     bool operator==(const State&) const = default;
 
     // A link or an offer that has expired is of no use to its recipient.

@@ -10,7 +10,7 @@ namespace usher {
 namespace basket_money {
 namespace {
 
-Money total_for(const AddedField<std::vector<ReturnTotal>, 14>& totals, const OrderId& order) {
+Money total_for(const AddedField<std::vector<ReturnTotal>>& totals, const OrderId& order) {
   if (!totals) return {};
   const auto found = std::ranges::find(*totals, order, &ReturnTotal::order);
   return found == totals->end() ? Money{} : found->amount;

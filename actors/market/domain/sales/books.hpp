@@ -51,8 +51,8 @@ struct Handback {
 // refunds.
 struct CounterSale {
   Tender tender = Tender::cash;
-  UserId member;                              // empty for an API key
-  AddedField<std::string, 14> language = {};  // of the buyer's mail
+  UserId member;                          // empty for an API key
+  AddedField<std::string> language = {};  // of the buyer's mail
   bool operator==(const CounterSale&) const = default;
 };
 
@@ -70,18 +70,18 @@ struct Books {
   std::optional<TimeMs> reverse_again_at = {};
   // So much of the refunds that were paid in another way is noted at the gateway, where a restore
   // cannot lose it.
-  AddedField<Money, 13> noted_other_refunds = {};
-  AddedField<std::vector<Handback>, 13> handbacks = {};  // never an empty list
-  AddedField<CounterSale, 13> counter = {};
+  AddedField<Money> noted_other_refunds = {};
+  AddedField<std::vector<Handback>> handbacks = {};  // never an empty list
+  AddedField<CounterSale> counter = {};
   // Tickets whose resale was refunded or charged back by the rules of release 0.3.0. They did not
   // come back, so the buyer is owed their price. Never an empty list.
-  AddedField<std::vector<TicketId>, 13> forfeited = {};
-  AddedField<Money, 14> unapplied = {};  // the amount of a payment with that status
-  AddedField<BasketPayment, 14> basket = {};
+  AddedField<std::vector<TicketId>> forfeited = {};
+  AddedField<Money> unapplied = {};  // the amount of a payment with that status
+  AddedField<BasketPayment> basket = {};
   // These three are never empty lists.
-  AddedField<std::vector<Contribution>, 14> contributions = {};
-  AddedField<std::vector<ReturnTotal>, 14> claims = {};     // what a basket's orders have refunded
-  AddedField<std::vector<ReturnTotal>, 14> confirmed = {};  // what its sources have recorded
+  AddedField<std::vector<Contribution>> contributions = {};
+  AddedField<std::vector<ReturnTotal>> claims = {};     // what a basket's orders have refunded
+  AddedField<std::vector<ReturnTotal>> confirmed = {};  // what its sources have recorded
   bool operator==(const Books&) const = default;
 };
 

@@ -15,8 +15,8 @@ struct Contact {
   std::string name = {};
   std::string address = {};  // postal, for the invoice; it may have several lines
   std::string tax_id = {};
-  std::string email = {};                    // only of a guest
-  AddedField<std::string, 14> country = {};  // of the address: ISO 3166-1 alpha-2, never empty
+  std::string email = {};                // only of a guest
+  AddedField<std::string> country = {};  // of the address: ISO 3166-1 alpha-2, never empty
   bool operator==(const Contact&) const = default;
 };
 

@@ -17,7 +17,7 @@ struct Party {
   std::string name = {};
   std::string address = {};
   std::string tax_id = {};
-  AddedField<std::string, 14> country = {};  // as in Contact
+  AddedField<std::string> country = {};  // as in Contact
   bool operator==(const Party&) const = default;
 };
 
@@ -27,7 +27,7 @@ struct DocumentLine {
   std::string text;
   Money gross;
   PriceParts parts;
-  AddedField<ExtraTerms, 14> extra = {};
+  AddedField<ExtraTerms> extra = {};
   bool operator==(const DocumentLine&) const = default;
 };
 
@@ -61,8 +61,8 @@ struct Document {
   Party seller = {};
   std::string note = {};
   std::string time_zone = {};
-  AddedField<PaymentDue, 14> due = {};
-  AddedField<bool, 14> is_replacement = {};  // true or empty: the former invoice was credited whole
+  AddedField<PaymentDue> due = {};
+  AddedField<bool> is_replacement = {};  // true or empty: the former invoice was credited whole
   bool operator==(const Document&) const = default;
 
   [[nodiscard]] bool is_invoice() const { return index == 0 || is_replacement; }

@@ -14,7 +14,7 @@ namespace {
 
 Order::Decision unchanged() { return Accepted<Order::Event, Order::Effect>{}; }
 
-void raise(AddedField<std::vector<ReturnTotal>, 14>& totals, const ReturnTotal& total) {
+void raise(AddedField<std::vector<ReturnTotal>>& totals, const ReturnTotal& total) {
   if (total.amount <= Money{}) return;
   if (!totals) totals.emplace();
   const auto known = std::ranges::find(*totals, total.order, &ReturnTotal::order);

@@ -24,9 +24,9 @@ struct OrderedSeat {
   std::string section = {};  // the labels are empty for general admission
   std::string row = {};
   std::string number = {};
-  std::uint64_t capacity = 0;             // of its quota when it was ordered, for `verify`
-  AddedField<PriceParts, 13> parts = {};  // unless all are zero
-  AddedField<ExtraTerms, 14> extra = {};
+  std::uint64_t capacity = 0;         // of its quota when it was ordered, for `verify`
+  AddedField<PriceParts> parts = {};  // unless all are zero
+  AddedField<ExtraTerms> extra = {};
   bool operator==(const OrderedSeat&) const = default;
 };
 
@@ -66,12 +66,12 @@ struct OrderedShow {
   std::vector<OrderedSeat> seats = {};  // the tickets, and then the extras
   std::uint64_t limit_per_buyer = 0;    // when it was ordered, for `verify`; 0: none
   bool is_offer = false;                // placed for a buyer on the waiting list
-  AddedField<std::uint64_t, 13> tax_rate = {};
-  AddedField<UsedCode, 13> code = {};
-  AddedField<OrderCounting, 14> counting = {};
-  AddedField<PayLater, 14> pay_later = {};
-  AddedField<bool, 14> asks_for_address = {};  // true or empty: its invoice should name the buyer
-  AddedField<BasketTerms, 14> basket_terms = {};
+  AddedField<std::uint64_t> tax_rate = {};
+  AddedField<UsedCode> code = {};
+  AddedField<OrderCounting> counting = {};
+  AddedField<PayLater> pay_later = {};
+  AddedField<bool> asks_for_address = {};  // true or empty: its invoice should name the buyer
+  AddedField<BasketTerms> basket_terms = {};
   bool operator==(const OrderedShow&) const = default;
 
   [[nodiscard]] std::span<const OrderedSeat> tickets() const;
@@ -114,8 +114,8 @@ struct AcceptedTerms {
 struct OrderedResale {
   UserId seller;  // the original one
   UserId reseller;
-  bool by_payout = false;          // otherwise the seller is paid, and the reseller is refunded
-  AddedField<Money, 14> fee = {};  // see TicketResale
+  bool by_payout = false;      // otherwise the seller is paid, and the reseller is refunded
+  AddedField<Money> fee = {};  // see TicketResale
   bool operator==(const OrderedResale&) const = default;
 };
 
@@ -136,7 +136,7 @@ struct LostOrder {
   Money total;
   TimeMs paid_at = 0;
   Money unreturned = {};  // of the payment, when it was found
-  AddedField<ResaleOrigin, 13> resale = {};
+  AddedField<ResaleOrigin> resale = {};
   bool operator==(const LostOrder&) const = default;
 };
 
@@ -147,8 +147,8 @@ struct TicketResale {
   Money price;
   bool by_payout = false;
   TimeMs at = 0;
-  AddedField<bool, 13> is_undone = {};  // true or empty: the ticket has come back
-  AddedField<Money, 14> fee = {};       // the seller keeps it from the reseller's refund
+  AddedField<bool> is_undone = {};  // true or empty: the ticket has come back
+  AddedField<Money> fee = {};       // the seller keeps it from the reseller's refund
   bool operator==(const TicketResale&) const = default;
 
   // What goes back to a buyer who paid so much for the ticket.

@@ -85,16 +85,16 @@ struct Refund {
   TimeMs at = 0;
   // Set if it pays what an earlier refund left owed, or a debt that nobody requested. Usher counts
   // its own attempts from 1.
-  AddedField<std::uint64_t, 13> attempt = {};
+  AddedField<std::uint64_t> attempt = {};
   // True or empty. It is not sent until the payee's money covers it.
-  AddedField<bool, 13> awaits_cover = {};
-  AddedField<UserId, 13> member = {};  // who paid it out at the box office
+  AddedField<bool> awaits_cover = {};
+  AddedField<UserId> member = {};  // who paid it out at the box office
   // True or empty. It came from the dashboard, and failed after the whole payment had gone back.
-  AddedField<bool, 13> has_ended_sale = {};
-  AddedField<Money, 14> kept = {};     // of the prices of `tickets`; it stays with the payee
-  AddedField<bool, 14> by_buyer = {};  // true or empty: a return, which the seller's terms allow
+  AddedField<bool> has_ended_sale = {};
+  AddedField<Money> kept = {};     // of the prices of `tickets`; it stays with the payee
+  AddedField<bool> by_buyer = {};  // true or empty: a return, which the seller's terms allow
   // True or empty. It is pending until the shop's balance at the gateway covers it.
-  AddedField<bool, 14> awaits_funds = {};
+  AddedField<bool> awaits_funds = {};
   bool operator==(const Refund&) const = default;
 
   [[nodiscard]] bool is_accepted() const {
@@ -121,9 +121,9 @@ struct Dispute {
   // The order sets it. In a report, it is the time of the decision or appeal that the order had
   // recorded before the report was requested, or 0.
   TimeMs changed_at = 0;
-  AddedField<TimeMs, 13> answer_by = {};
+  AddedField<TimeMs> answer_by = {};
   // An order keeps such a dispute as lost. False: the appeal has failed.
-  AddedField<bool, 13> is_under_appeal = {};
+  AddedField<bool> is_under_appeal = {};
   bool operator==(const Dispute&) const = default;
 
   // The gateway reports an appeal as an open dispute.
@@ -142,8 +142,8 @@ struct TicketReturn {
   TicketId ticket;
   bool relisted = false;  // otherwise void
   TimeMs at = 0;
-  AddedField<bool, 13> to_reseller = {};         // true or empty: the resale is undone instead
-  AddedField<std::string, 13> void_reason = {};  // it was voided without a refund
+  AddedField<bool> to_reseller = {};         // true or empty: the resale is undone instead
+  AddedField<std::string> void_reason = {};  // it was voided without a refund
   bool operator==(const TicketReturn&) const = default;
 };
 
@@ -189,7 +189,7 @@ struct RefundPurpose {
   bool relist = false;
   std::uint64_t attempt = 0;  // Refund::attempt, or 0
   bool reverses_transfer = false;
-  AddedField<Money, 14> kept = {};
+  AddedField<Money> kept = {};
   bool operator==(const RefundPurpose&) const = default;
 };
 struct RefundReport {
@@ -198,11 +198,11 @@ struct RefundReport {
   Refund::Status status = Refund::Status::pending;
   Money amount = {};
   std::string failure = {};
-  AddedField<RefundPurpose, 13> purpose = {};
+  AddedField<RefundPurpose> purpose = {};
   // When it was made and when it failed, by the gateway's clock, as far as that is known.
-  AddedField<TimeMs, 13> at = {};
-  AddedField<TimeMs, 13> failed_at = {};
-  AddedField<bool, 14> awaits_funds = {};  // see Refund
+  AddedField<TimeMs> at = {};
+  AddedField<TimeMs> failed_at = {};
+  AddedField<bool> awaits_funds = {};  // see Refund
   bool operator==(const RefundReport&) const = default;
 
   [[nodiscard]] bool is_failed_dashboard_refund() const {
@@ -212,9 +212,9 @@ struct RefundReport {
 struct RefundsReport {
   std::vector<RefundReport> refunds;  // oldest first
   // What the operator has paid back in another way, in total, as noted on the charge.
-  AddedField<Money, 13> other_refunds = {};
+  AddedField<Money> other_refunds = {};
   // The positions of the tickets that had left the order by then.
-  AddedField<std::vector<std::uint64_t>, 13> other_lines = {};
+  AddedField<std::vector<std::uint64_t>> other_lines = {};
   bool operator==(const RefundsReport&) const = default;
 };
 struct DisputesReport {

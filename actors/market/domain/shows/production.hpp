@@ -45,7 +45,7 @@ struct Production {
     Show::Command command;
     // Any other revision is rejected as stale_version. Unlike the version, it stays the same while
     // dates catch up.
-    AddedField<std::uint64_t, 14> if_revision = {};
+    AddedField<std::uint64_t> if_revision = {};
     bool operator==(const Change&) const = default;
   };
   struct AddDates {  // those that it has already are skipped

@@ -82,20 +82,20 @@ struct Show {
     std::uint64_t waiting_room = 0;                   // visitors who may shop at once; 0: no room
     DurationMs offer_ms = 24 * 3'600'000;             // how long a waiting-list offer lasts
     std::optional<std::uint64_t> resale_cap_percent;  // of the original price
-    AddedField<std::string, 13> address = {};
-    AddedField<TimeMs, 13> doors_at = {};
-    AddedField<TimeMs, 13> ends_at = {};  // default: see Occasion
-    AddedField<SalesTax, 13> tax = {};    // then its sales get invoices
-    AddedField<BookingFee, 13> fee = {};
-    AddedField<PriceGrid, 13> grid = {};  // set with either
-    AddedField<StoredPicture, 13> picture = {};
-    AddedField<bool, 13> needs_account = {};  // true or empty: with a confirmed address
-    AddedField<ReturnTerms, 14> returns = {};
-    AddedField<std::vector<Question>, 14> questions = {};  // never an empty list
-    AddedField<PayLaterTerms, 14> pay_later = {};
-    AddedField<Money, 14> resale_fee = {};     // never zero; only in a shop without payouts
-    AddedField<Money, 14> address_above = {};  // a larger order is asked for an invoice address
-    AddedField<ReturnTerms, 14> exchanges = {};
+    AddedField<std::string> address = {};
+    AddedField<TimeMs> doors_at = {};
+    AddedField<TimeMs> ends_at = {};  // default: see Occasion
+    AddedField<SalesTax> tax = {};    // then its sales get invoices
+    AddedField<BookingFee> fee = {};
+    AddedField<PriceGrid> grid = {};  // set with either
+    AddedField<StoredPicture> picture = {};
+    AddedField<bool> needs_account = {};  // true or empty: with a confirmed address
+    AddedField<ReturnTerms> returns = {};
+    AddedField<std::vector<Question>> questions = {};  // never an empty list
+    AddedField<PayLaterTerms> pay_later = {};
+    AddedField<Money> resale_fee = {};     // never zero; only in a shop without payouts
+    AddedField<Money> address_above = {};  // a larger order is asked for an invoice address
+    AddedField<ReturnTerms> exchanges = {};
     bool operator==(const Details&) const = default;
     [[nodiscard]] Pricing pricing() const;  // of a ticket
     [[nodiscard]] Pricing pricing(const std::optional<ExtraTerms>& extra) const;
@@ -107,13 +107,13 @@ struct Show {
   };
   struct Category {
     std::string name;
-    Money price;                             // may be zero
-    std::optional<std::uint64_t> capacity;   // general admission
-    std::string shares;                      // name of the category whose places it sells, or empty
-    AddedField<bool, 13> is_hidden = {};     // true or empty: it needs a code, or the box office
-    AddedField<ExtraTerms, 14> extra = {};   // then `capacity` is its quota
-    AddedField<SaleWindow, 14> window = {};  // within the show's sale; the box office ignores it
-    AddedField<EntryRule, 14> entry = {};
+    Money price;                            // may be zero
+    std::optional<std::uint64_t> capacity;  // general admission
+    std::string shares;                     // name of the category whose places it sells, or empty
+    AddedField<bool> is_hidden = {};        // true or empty: it needs a code, or the box office
+    AddedField<ExtraTerms> extra = {};      // then `capacity` is its quota
+    AddedField<SaleWindow> window = {};     // within the show's sale; the box office ignores it
+    AddedField<EntryRule> entry = {};
     bool operator==(const Category&) const = default;
     [[nodiscard]] bool is_in_window(TimeMs now) const {
       return !window ||
@@ -125,7 +125,7 @@ struct Show {
     std::string category;
     std::uint64_t seats = 0;
     std::optional<Money> price;  // from the file: sets the price, or adds the category
-    AddedField<std::string, 13> name_in_plan = {};  // if the category has been renamed
+    AddedField<std::string> name_in_plan = {};  // if the category has been renamed
     bool operator==(const SeatGroup&) const = default;
   };
   struct Rename {  // of a category
@@ -144,7 +144,7 @@ struct Show {
     std::string digest;
     std::vector<Version> pieces;  // versions of its PlanPieceStored events
     std::vector<SeatGroup> groups;
-    AddedField<Lineage, 14> lineage = {};
+    AddedField<Lineage> lineage = {};
     bool operator==(const StoredPlan&) const = default;
     [[nodiscard]] std::uint64_t seats() const;
     [[nodiscard]] std::uint64_t places() const { return lineage ? lineage->places : seats(); }
@@ -213,16 +213,16 @@ struct Show {
     UserId seller;
     Details details;
     std::vector<Category> categories;
-    AddedField<Origin, 13> origin = {};
+    AddedField<Origin> origin = {};
     bool operator==(const Create&) const = default;
   };
   struct Edit {  // categories are matched by name
     UserId by;
     Details details;
     std::vector<Category> categories;
-    AddedField<bool, 13> follows_up = {};              // S4; ShowService sets it once all nodes can
-    AddedField<std::vector<Rename>, 13> renames = {};  // all at once; unknown names are skipped
-    AddedField<bool, 14> notes_move = {};              // set like `follows_up`
+    AddedField<bool> follows_up = {};              // S4; ShowService sets it once all nodes can
+    AddedField<std::vector<Rename>> renames = {};  // all at once; unknown names are skipped
+    AddedField<bool> notes_move = {};              // set like `follows_up`
     bool operator==(const Edit&) const = default;
   };
   struct StorePlanPiece {  // in order; another plan's first piece abandons this import
@@ -232,15 +232,15 @@ struct Show {
     std::uint64_t index = 0;
     std::uint64_t count = 0;
     std::string bytes;
-    AddedField<SeatMarks, 13> marks = {};  // they replace those of the former plan
-    AddedField<Lineage, 14> lineage = {};
-    AddedField<bool, 14> is_change = {};  // true or empty: ChangePlan adopts it, at any stage
+    AddedField<SeatMarks> marks = {};  // they replace those of the former plan
+    AddedField<Lineage> lineage = {};
+    AddedField<bool> is_change = {};  // true or empty: ChangePlan adopts it, at any stage
     bool operator==(const StorePlanPiece&) const = default;
   };
   struct MoveTo {              // publish or resume, stop, cancel
     std::optional<UserId> by;  // nullopt: the operator
     Stage stage = Stage::published;
-    AddedField<bool, 13> follows_up = {};  // as in Edit
+    AddedField<bool> follows_up = {};  // as in Edit
     bool operator==(const MoveTo&) const = default;
   };
   struct FinishCancellation {  // every order has been cancelled or has its refund recorded
@@ -251,12 +251,10 @@ struct Show {
     bool operator==(const Remind&) const = default;
   };
   struct TakeDown {  // by the operator: cancels the show and removes its text
-    static constexpr std::uint16_t since = 13;
     bool operator==(const TakeDown&) const = default;
   };
   // A seat that an order has stays with it, and the mark applies if it comes back.
   struct MarkSeats {
-    static constexpr std::uint16_t since = 13;
     UserId by;
     std::vector<std::uint64_t> seats;
     std::optional<bool> is_held;   // nullopt: unchanged
@@ -265,20 +263,17 @@ struct Show {
   };
   // S5. Rejected as stale_version if the date takes the model's plan and has not all its pieces.
   struct Follow {
-    static constexpr std::uint16_t since = 13;
     std::uint64_t revision = 0;
     Model model;
     std::optional<CommonMove> move;
     bool operator==(const Follow&) const = default;
   };
   struct Announce {  // its follow-up mails each holder once
-    static constexpr std::uint16_t since = 13;
     UserId by;
     ShowMessage message;
     bool operator==(const Announce&) const = default;
   };
   struct SetPicture {
-    static constexpr std::uint16_t since = 13;
     UserId by;
     std::optional<StoredPicture> picture;  // without its version; nullopt removes the picture
     PictureFiles files;
@@ -287,13 +282,11 @@ struct Show {
   // Starts the follow-up of changes that were made below cluster version 13. It is recorded as an
   // edit that changes no details. Send it for the version at which they were found.
   struct CatchUp {
-    static constexpr std::uint16_t since = 13;
     std::optional<MissedEdit> notice;
     bool operator==(const CatchUp&) const = default;
   };
   // Adopts the stored pieces. For a published show, only its allocator may send it.
   struct ChangePlan {
-    static constexpr std::uint16_t since = 14;
     Version version = 0;  // any other is rejected as stale_version
     std::string digest;
     std::vector<SeatGroup> groups;
@@ -311,17 +304,17 @@ struct Show {
     Details details;
     std::vector<Category> categories;
     TimeMs at = 0;
-    AddedField<Origin, 13> origin = {};
+    AddedField<Origin> origin = {};
     bool operator==(const Created&) const = default;
   };
   struct Edited {
     Details details;
     std::vector<Category> categories;
     TimeMs at = 0;
-    AddedField<bool, 13> follows_up = {};
-    AddedField<std::vector<Rename>, 13> renames = {};
-    AddedField<MissedEdit, 13> missed = {};  // of CatchUp
-    AddedField<TimeMs, 14> former_start = {};
+    AddedField<bool> follows_up = {};
+    AddedField<std::vector<Rename>> renames = {};
+    AddedField<MissedEdit> missed = {};  // of CatchUp
+    AddedField<TimeMs> former_start = {};
     bool operator==(const Edited&) const = default;
   };
   struct PlanPieceStored {
@@ -333,13 +326,13 @@ struct Show {
   struct PlanAdopted {
     std::vector<SeatGroup> groups;
     std::vector<Category> categories;
-    AddedField<Lineage, 14> lineage = {};
+    AddedField<Lineage> lineage = {};
     bool operator==(const PlanAdopted&) const = default;
   };
   struct Moved {
     Stage stage = Stage::published;
     TimeMs at = 0;
-    AddedField<bool, 13> follows_up = {};
+    AddedField<bool> follows_up = {};
     bool operator==(const Moved&) const = default;
   };
   struct CancellationFinished {
@@ -374,7 +367,7 @@ struct Show {
   struct Notice {
     TimeMs at = 0;    // of its follow-up
     Occasion before;  // equal to the present one if the holders knew different ones
-    AddedField<TimeMs, 13> edited_at = {};  // if the follow-up started later; see CatchUp
+    AddedField<TimeMs> edited_at = {};  // if the follow-up started later; see CatchUp
     bool operator==(const Notice&) const = default;
   };
 
@@ -391,15 +384,15 @@ struct Show {
     TimeMs created_at = 0;
     TimeMs changed_at = 0;  // last edit or change of stage
     Version version = 0;
-    AddedField<TimeMs, 13> follow_up_at = {};  // of the latest one; always grows
-    AddedField<Notice, 13> notice = {};        // the latest one
-    AddedField<bool, 13> is_taken_down = {};   // true or empty
-    AddedField<SeatMarks, 13> marks = {};      // never an empty list
-    AddedField<Origin, 13> origin = {};
+    AddedField<TimeMs> follow_up_at = {};  // of the latest one; always grows
+    AddedField<Notice> notice = {};        // the latest one
+    AddedField<bool> is_taken_down = {};   // true or empty
+    AddedField<SeatMarks> marks = {};      // never an empty list
+    AddedField<Origin> origin = {};
     // Each former name of a category with its present one, for codes. At most categories_max.
-    AddedField<std::vector<Rename>, 13> former_names = {};
-    AddedField<std::vector<ShowMessage>, 13> messages = {};  // oldest first
-    AddedField<TimeMs, 14> former_start = {};  // before its latest move since publication
+    AddedField<std::vector<Rename>> former_names = {};
+    AddedField<std::vector<ShowMessage>> messages = {};  // oldest first
+    AddedField<TimeMs> former_start = {};                // before its latest move since publication
     bool operator==(const State&) const = default;
 
     // By its present name, or else by a former one.

@@ -26,7 +26,7 @@ struct Waiter {
     std::optional<std::uint64_t> category;  // nullopt: any
     std::uint64_t quantity = 1;
     std::uint64_t rank = 0;  // unique among those who wait; the lowest is served first
-    AddedField<TimeMs, 13> joined_at = {};
+    AddedField<TimeMs> joined_at = {};
     bool operator==(const Wish&) const = default;
   };
 

@@ -60,7 +60,7 @@ struct WaitingRoom {
     std::uint64_t visitor = 0;
     std::optional<Place> claimed;  // from a token; used only if the room does not know the visitor
     Rules rules;
-    AddedField<Pool, 14> pool = {};
+    AddedField<Pool> pool = {};
     bool operator==(const Visit&) const = default;
   };
   using Command = std::variant<Visit>;
@@ -74,8 +74,8 @@ struct WaitingRoom {
     std::uint64_t waiting = 0;
     std::uint64_t shopping = 0;
     // True or empty: the visitor's pool has its share of the line, so the visitor waits outside it.
-    AddedField<bool, 14> is_on_standby = {};
-    AddedField<std::uint64_t, 14> all_on_standby = {};  // they are not in `waiting`; never 0
+    AddedField<bool> is_on_standby = {};
+    AddedField<std::uint64_t> all_on_standby = {};  // they are not in `waiting`; never 0
     bool operator==(const State&) const = default;
   };
 };

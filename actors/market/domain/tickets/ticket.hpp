@@ -133,8 +133,8 @@ struct Ticket {
   struct Relist {  // its order was refunded; recorded as Released
     OrderId order;
     TimeMs returned_at;
-    AddedField<bool, 13> is_move = {};   // true or empty: the order has another seat instead
-    AddedField<bool, 13> was_void = {};  // true or empty: see State::void_sales
+    AddedField<bool> is_move = {};   // true or empty: the order has another seat instead
+    AddedField<bool> was_void = {};  // true or empty: see State::void_sales
     bool operator==(const Relist&) const = default;
   };
   struct Void {  // its order was refunded, and it does not go back on sale
@@ -152,7 +152,7 @@ struct Ticket {
     OrderId order;
     UserId buyer;
     TimeMs deadline;
-    AddedField<UserId, 13> counted_as = {};  // for the show's limits, instead of `buyer`
+    AddedField<UserId> counted_as = {};  // for the show's limits, instead of `buyer`
     bool operator==(const HoldSeat&) const = default;
   };
   // A second scan is accepted without events. It admitted only if State::was_admitted_by() it.
@@ -160,8 +160,8 @@ struct Ticket {
     Staff staff;
     CodeId code;
     Scan scan;
-    AddedField<std::vector<EntryTimes>, 14> times = {};  // of the categories that have a rule
-    AddedField<bool, 14> is_late = {};  // true or empty: staff admit it outside the allowed time
+    AddedField<std::vector<EntryTimes>> times = {};  // of the categories that have a rule
+    AddedField<bool> is_late = {};  // true or empty: staff admit it outside the allowed time
     bool operator==(const CheckIn&) const = default;
   };
   struct UndoCheckIn {
@@ -173,7 +173,7 @@ struct Ticket {
     Claimant by;
     UserId to;
     CodeId code;
-    AddedField<bool, 13> is_move = {};  // true or empty: `to` held the seat that this one replaces
+    AddedField<bool> is_move = {};  // true or empty: `to` held the seat that this one replaces
     bool operator==(const Reissue&) const = default;
   };
   struct OfferResale {
@@ -182,7 +182,7 @@ struct Ticket {
     bool by_payout = false;                         // otherwise the reseller's payment is refunded
     std::optional<std::uint64_t> cap_percent = {};  // the show's, of the original price
     TimeMs until = 0;                               // when the offer ends; 0: never
-    AddedField<Money, 14> fee = {};                 // the show's, which the refund leaves out
+    AddedField<Money> fee = {};                     // the show's, which the refund leaves out
     bool operator==(const OfferResale&) const = default;
   };
   struct EndResale {
@@ -207,7 +207,6 @@ struct Ticket {
   };
   // Reserve for the resale of a show's ticket. The allocator has checked the show's rules.
   struct ReserveResale {
-    static constexpr std::uint16_t since = 13;
     OrderId order;
     UserId buyer;
     TimeMs deadline = 0;
@@ -218,17 +217,14 @@ struct Ticket {
   };
   // As EndResale, but a reserved offer ends when its hold does.
   struct WithdrawResale {
-    static constexpr std::uint16_t since = 13;
     UserId by;
     bool operator==(const WithdrawResale&) const = default;
   };
   struct Suspend {  // while its seller is blocked
-    static constexpr std::uint16_t since = 13;
     bool is_suspended = true;
     bool operator==(const Suspend&) const = default;
   };
   struct FollowShow {  // updates all that the ticket has copied from its show
-    static constexpr std::uint16_t since = 13;
     std::string title;
     TimeMs trade_ends_at = 0;
     std::optional<std::uint64_t> cap_percent;
@@ -238,19 +234,16 @@ struct Ticket {
   };
   // These three come only from the allocator, with the ticket's orders locked.
   struct Restrict {
-    static constexpr std::uint16_t since = 13;
     std::optional<Restriction> restriction;
     bool operator==(const Restrict&) const = default;
   };
   struct UndoResale {  // of the last one, whose order is no longer paid
-    static constexpr std::uint16_t since = 13;
     UserId reseller;
     bool is_transferred = false;  // the reseller is not the buyer of the earlier sale
     std::optional<Restriction> restriction = {};  // of the earlier sale
     bool operator==(const UndoResale&) const = default;
   };
   struct Reinstate {  // the chargeback that took it back has been reversed
-    static constexpr std::uint16_t since = 13;
     UserId buyer;
     TimeMs sold_at = 0;
     TimeMs returned_at = 0;
@@ -258,20 +251,17 @@ struct Ticket {
   };
   // The holder keeps the ticket until somebody accepts it. An offer replaces the one before.
   struct OfferGift {
-    static constexpr std::uint16_t since = 13;
     Claimant by;
     std::optional<GiftId> gift;  // nullopt withdraws the offer
     bool operator==(const OfferGift&) const = default;
   };
   struct AcceptGift {  // the sender has checked the gift's link
-    static constexpr std::uint16_t since = 13;
     GiftId gift;
     UserId to;
     CodeId code;
     bool operator==(const AcceptGift&) const = default;
   };
   struct Assign {  // only from the allocator: its order has another buyer, and its code stays
-    static constexpr std::uint16_t since = 13;
     UserId holder;
     bool operator==(const Assign&) const = default;
   };
@@ -304,8 +294,8 @@ struct Ticket {
     Listing listing;
     OrderId order;
     TimeMs at;  // when the order ended
-    AddedField<bool, 13> is_move = {};
-    AddedField<bool, 13> was_void = {};
+    AddedField<bool> is_move = {};
+    AddedField<bool> was_void = {};
     bool operator==(const Released&) const = default;
   };
   struct Sold {
@@ -321,7 +311,7 @@ struct Ticket {
     UserId buyer;
     TimeMs at;
     TimeMs deadline;
-    AddedField<UserId, 13> counted_as = {};
+    AddedField<UserId> counted_as = {};
     bool operator==(const SeatHeld&) const = default;
   };
   struct ResaleReserved {  // gives birth to its order, like Reserved
@@ -333,9 +323,9 @@ struct Ticket {
     UserId reseller;
     bool by_payout = false;
     Seat seat = {};
-    AddedField<std::string, 13> category = {};    // the name of the seat's
-    AddedField<std::uint64_t, 13> tax_rate = {};  // if the seller, not the reseller, is paid
-    AddedField<Money, 14> fee = {};
+    AddedField<std::string> category = {};    // the name of the seat's
+    AddedField<std::uint64_t> tax_rate = {};  // if the seller, not the reseller, is paid
+    AddedField<Money> fee = {};
     AddedField<UserId, 15> pool = {};
     bool operator==(const ResaleReserved&) const = default;
   };
@@ -350,12 +340,12 @@ struct Ticket {
   struct Admitted {
     CodeId code;
     Scan scan;
-    AddedField<Period, 14> further_day = {};  // the ticket has admitted on another day too
+    AddedField<Period> further_day = {};  // the ticket has admitted on another day too
     bool operator==(const Admitted&) const = default;
   };
   struct AdmissionUndone {
     ScanId scan;
-    AddedField<bool, 14> leaves_another = {};  // true or empty
+    AddedField<bool> leaves_another = {};  // true or empty
     bool operator==(const AdmissionUndone&) const = default;
   };
   struct Reissued {  // a transfer if `from` and `to` differ
@@ -364,14 +354,14 @@ struct Ticket {
     CodeId voided;
     CodeId code;
     TimeMs at;
-    AddedField<bool, 13> is_move = {};
+    AddedField<bool> is_move = {};
     bool operator==(const Reissued&) const = default;
   };
   struct ResaleOffered {
     UserId reseller;
     bool by_payout = false;
     TimeMs until = 0;
-    AddedField<Money, 14> fee = {};
+    AddedField<Money> fee = {};
     bool operator==(const ResaleOffered&) const = default;
   };
   struct ResaleEnded {
@@ -473,8 +463,8 @@ struct Ticket {
     bool by_payout = false;
     bool relists = false;  // see Voided
     TimeMs until = 0;
-    AddedField<bool, 13> is_closing = {};  // this and the other added flags are true or empty
-    AddedField<Money, 14> fee = {};
+    AddedField<bool> is_closing = {};  // this and the other added flags are true or empty
+    AddedField<Money> fee = {};
     bool operator==(const Resale&) const = default;
   };
   struct Resold {
@@ -484,7 +474,7 @@ struct Ticket {
     Money price;
     bool by_payout = false;
     TimeMs at = 0;  // unique within the ticket; the time of its reminder `pay_reseller`
-    AddedField<Money, 14> fee = {};
+    AddedField<Money> fee = {};
     bool operator==(const Resold&) const = default;
   };
   struct State {
@@ -502,16 +492,16 @@ struct Ticket {
     bool called_off = false;  // likewise
     UserId buyer = {};        // whom the last SeatHeld counts for, whoever holds the ticket now
     // Off sale for now: its seller is blocked, or it is on resale and its show's sale is stopped.
-    AddedField<bool, 13> is_suspended = {};
-    AddedField<bool, 13> is_show_taken_down = {};  // then it is also taken_down
-    AddedField<Restriction, 13> restriction = {};  // of the present sale
-    AddedField<TimeMs, 13> undone_return_at = {};  // a late Void for that return is ignored
-    AddedField<GiftId, 13> gift = {};  // ends with the code, and with an offer for resale
+    AddedField<bool> is_suspended = {};
+    AddedField<bool> is_show_taken_down = {};  // then it is also taken_down
+    AddedField<Restriction> restriction = {};  // of the present sale
+    AddedField<TimeMs> undone_return_at = {};  // a late Void for that return is ignored
+    AddedField<GiftId> gift = {};              // ends with the code, and with an offer for resale
     // Orders whose void ticket the seller put back on sale. They may still be paid, so a cancelled
     // show has to find them. Never an empty list.
-    AddedField<std::vector<OrderId>, 13> void_sales = {};
+    AddedField<std::vector<OrderId>> void_sales = {};
     // Of a ticket that admits once a day, oldest first. Never an empty list.
-    AddedField<std::vector<Scan>, 14> earlier_admissions = {};
+    AddedField<std::vector<Scan>> earlier_admissions = {};
     bool operator==(const State&) const = default;
     // It is one unit of an extra, which has no code and so is neither admitted nor passed on.
     [[nodiscard]] bool is_extra() const { return seat.index >= first_extra_place; }

@@ -46,38 +46,31 @@ struct Venue {
   };
 
   struct SaveHall {
-    static constexpr std::uint16_t since = 14;
     Hall hall;
     std::optional<ShopFileId> replaces;  // if the hall has another file by now: stale_version
     bool operator==(const SaveHall&) const = default;
   };
   struct RemoveHall {
-    static constexpr std::uint16_t since = 14;
     HallId id;
     bool operator==(const RemoveHall&) const = default;
   };
   struct SetSites {
-    static constexpr std::uint16_t since = 14;
     std::vector<std::string> sites;
     bool operator==(const SetSites&) const = default;
   };
   struct SaveSeason {  // the caller has checked its shows
-    static constexpr std::uint16_t since = 14;
     Season season;
     bool operator==(const SaveSeason&) const = default;
   };
   struct RemoveSeason {
-    static constexpr std::uint16_t since = 14;
     SeasonId id;
     bool operator==(const RemoveSeason&) const = default;
   };
   struct OpenRenewals {
-    static constexpr std::uint16_t since = 14;
     SeasonId id;
     bool operator==(const OpenRenewals&) const = default;
   };
   struct OfferGiftCards {
-    static constexpr std::uint16_t since = 14;
     bool is_on = false;
     bool operator==(const OfferGiftCards&) const = default;
   };

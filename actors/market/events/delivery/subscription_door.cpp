@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
@@ -11,6 +11,7 @@
 #include "actors/market/events/delivery/subscription_lists.hpp"
 #include "actors/market/events/delivery/subscription_row_format.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
 namespace {

@@ -10,13 +10,14 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/events/service_token.hpp"
 #include "actors/market/domain/events/subscription.hpp"
 #include "actors/market/events/delivery/delivery.hpp"
 #include "actors/market/events/delivery/webhook.hpp"
 #include "actors/market/events/feed.hpp"
 #include "actors/runtime/answers.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/events/service_token.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

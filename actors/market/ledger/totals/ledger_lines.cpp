@@ -5,9 +5,9 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/log_batch.hpp"
-#include "actors/market/domain/sales/position.hpp"
 #include "actors/market/domain/ledger/seller.hpp"
 #include "actors/market/domain/ledger/treasury.hpp"
+#include "actors/market/domain/sales/position.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 
 namespace usher {

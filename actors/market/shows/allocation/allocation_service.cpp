@@ -2,14 +2,15 @@
 
 #include <algorithm>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/door_tasks.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/options.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
 namespace allocation_query {

@@ -11,11 +11,11 @@
 #include <variant>
 #include <vector>
 
-#include "actors/market/domain/sales/order.hpp"
-#include "actors/market/domain/venues/season.hpp"
 #include "actors/market/domain/codes/voucher.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/shows/waiter.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/market/domain/venues/season.hpp"
 #include "actors/market/ledger/totals/show_sales.hpp"
 
 namespace usher {
@@ -60,7 +60,7 @@ struct QuotaCounts {
   std::uint64_t free = 0;
   std::uint64_t held = 0;
   std::uint64_t sold = 0;
-  AddedField<std::uint64_t, 13> accessible = {};  // of `free`, which have to be chosen; never 0
+  AddedField<std::uint64_t> accessible = {};  // of `free`, which have to be chosen; never 0
   bool operator==(const QuotaCounts&) const = default;
 };
 
@@ -70,7 +70,7 @@ struct Availability {
   std::string free_seats;     // seat i is bit i % 8 of byte i / 8, least significant first
   std::uint64_t waiting = 0;  // buyers on the waiting list
   // With `free_seats`: the held seats that an order has all the same. Never an empty list.
-  AddedField<std::vector<std::uint64_t>, 13> held_but_taken = {};
+  AddedField<std::vector<std::uint64_t>> held_but_taken = {};
 };
 
 // For a bitmap like Availability::free_seats.
@@ -139,17 +139,17 @@ struct Allocator {
     UserId buyer;
     std::vector<WantedItem> items;
     DurationMs hold_ms = 0;
-    std::uint64_t live_orders_max = 0;  // of the buyer in this show; 0: any number
-    AddedField<std::uint64_t, 13> unpaid_places_max = {};  // likewise
-    AddedField<Grant, 13> grant = {};
-    AddedField<AtCounter, 13> counter = {};
-    AddedField<GuestDetails, 13> guest = {};
-    AddedField<bool, 13> is_confirmed = {};  // true or empty: the buyer's address was checked
-    AddedField<ShopFileId, 13> terms = {};   // that the buyer has accepted
-    AddedField<OrderCounting, 14> counting = {};
+    std::uint64_t live_orders_max = 0;                 // of the buyer in this show; 0: any number
+    AddedField<std::uint64_t> unpaid_places_max = {};  // likewise
+    AddedField<Grant> grant = {};
+    AddedField<AtCounter> counter = {};
+    AddedField<GuestDetails> guest = {};
+    AddedField<bool> is_confirmed = {};  // true or empty: the buyer's address was checked
+    AddedField<ShopFileId> terms = {};   // that the buyer has accepted
+    AddedField<OrderCounting> counting = {};
     // Hashes of the buyer's session and mailbox. Buyers who share one also share the show's limit.
-    AddedField<std::vector<std::uint64_t>, 14> ties = {};
-    AddedField<OrderAdditions, 14> additions = {};
+    AddedField<std::vector<std::uint64_t>> ties = {};
+    AddedField<OrderAdditions> additions = {};
     AddedField<PaymentMode, 15> test_mode = {};  // of the shop, for an order that is free
 
     [[nodiscard]] const PayLater* pay_later() const {
@@ -190,25 +190,21 @@ struct Allocator {
     UserId buyer;
   };
   struct ReadHolds {  // by order id
-    static constexpr std::uint16_t since = 13;
     std::optional<OrderId> after;
     std::uint64_t limit = 0;
   };
   // Makes the order's tickets and their other sales follow it (clearing_batch.hpp). This and the
   // next go to Order::State::clearer(), and need no show.
   struct Clear {
-    static constexpr std::uint16_t since = 13;
     OrderId order;
   };
   struct Refund {
-    static constexpr std::uint16_t since = 13;
     OrderId order;
     Order::RequestRefund request;
   };
   // Exchanges tickets of a paid order for free or held seats of the plan, all or none. Each keeps
   // its price and its holder, and gets `code`. A repeat changes nothing.
   struct Move {
-    static constexpr std::uint16_t since = 13;
     OrderId order;
     std::vector<WantedMove> moves;
     CodeId code;
@@ -216,7 +212,6 @@ struct Allocator {
   // Moves a guest's complete order to an account or back, with the tickets that its buyer holds.
   // With a correction, these tickets get a new code in the commit that sets the new address.
   struct Assign {
-    static constexpr std::uint16_t since = 13;
     OrderId order;
     UserId from;
     UserId to;
@@ -225,14 +220,12 @@ struct Allocator {
   };
   // Changes the plan of a published show, unless an order has one of the seats that change.
   struct Replan {
-    static constexpr std::uint16_t since = 14;
     std::vector<std::uint64_t> changed;      // see changed_places()
     std::optional<Show::ChangePlan> change;  // nullopt: it only checks
   };
   // Prepares tickets of a paid order for a basket, and restricts them. Without `amount` it only
   // checks, and answers with the order as it would be.
   struct Offer {
-    static constexpr std::uint16_t since = 14;
     OrderId basket;
     SurrenderedTickets tickets;
     std::optional<Money> amount;  // it is refused if they give another one by now

@@ -18,7 +18,7 @@ struct EncodedAllocation {
   Availability availability;
   ShowSales sales;
   WaitingPlace place;
-  AddedField<std::vector<HeldOrder>, 13> holds = {};
+  AddedField<std::vector<HeldOrder>> holds = {};
 };
 
 std::string encode_with(StateCodec<Allocator>, const Allocator::State& state) {

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/shows/plan_transfer.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -3,10 +3,10 @@
 
 #include <optional>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

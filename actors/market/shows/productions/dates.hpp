@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/shows/productions/production_service.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

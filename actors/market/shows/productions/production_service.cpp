@@ -2,13 +2,14 @@
 
 #include <utility>
 
-#include "actors/market/core/door_tasks.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/upgrade.hpp"
 #include "actors/market/shows/productions/production_hosting.hpp"
 #include "actors/market/shows/show_hosting.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
 namespace production_query {

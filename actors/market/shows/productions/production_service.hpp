@@ -3,8 +3,9 @@
 
 #include <string>
 
-#include "actors/market/core/task.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/shows/production.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

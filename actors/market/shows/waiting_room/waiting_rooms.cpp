@@ -1,12 +1,13 @@
 #include "actors/market/shows/waiting_room/waiting_rooms.hpp"
 
 #include "actors/market/accounts/sealed_tokens.hpp"
-#include "actors/market/core/door_tasks.hpp"
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/permission.hpp"
 #include "actors/market/domain/sales/contact.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/shows/waiting_room/room_host.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
 

@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "actors/market/core/standing.hpp"
-#include "actors/market/core/task.hpp"
 #include "actors/market/domain/shows/waiting_room.hpp"
 #include "actors/market/market.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

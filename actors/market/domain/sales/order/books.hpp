@@ -15,42 +15,35 @@ struct OrderBookMessages : OrderModel {
   // ---- commands
   // Gives books to the payments that have none, and posts their opening balances.
   struct OpenBooks {
-    static constexpr std::uint16_t since = 13;
     UserId payee;
-    bool has_broken_chain = false;            // a resale of one of its tickets went wrong
-    AddedField<TicketId, 13> forfeited = {};  // see Books
+    bool has_broken_chain = false;        // a resale of one of its tickets went wrong
+    AddedField<TicketId> forfeited = {};  // see Books
     // True if this clearing lacks some of the order's tickets, and otherwise empty.
-    AddedField<bool, 13> needs_clearing = {};
+    AddedField<bool> needs_clearing = {};
     bool operator==(const OpenBooks&) const = default;
   };
   // The next five come only from the allocator, with the tickets and their other orders locked.
   struct NoteCover {
-    static constexpr std::uint16_t since = 13;
     Cover cover;
     bool operator==(const NoteCover&) const = default;
   };
   struct NoteStanding {
-    static constexpr std::uint16_t since = 13;
     ResaleStanding standing;
     bool operator==(const NoteStanding&) const = default;
   };
   struct UndoResale {
-    static constexpr std::uint16_t since = 13;
     TicketId ticket;
     bool operator==(const UndoResale&) const = default;
   };
   struct FollowShowEnd {
-    static constexpr std::uint16_t since = 13;
     TimeMs ends_at = 0;
     bool operator==(const FollowShowEnd&) const = default;
   };
   struct FinishClearing {  // also releases the proceeds if they are due
-    static constexpr std::uint16_t since = 13;
     bool operator==(const FinishClearing&) const = default;
   };
   // Pays the payee's debt from the payee's payable balance.
   struct Offset {
-    static constexpr std::uint16_t since = 13;
     PaymentId payment;
     Money credited;  // Books::credited before it, so that a repeat changes nothing
     Money amount;
@@ -63,38 +56,33 @@ struct OrderBookMessages : OrderModel {
     accept = 3,   // end the review, or the claim for a stranded ticket
   };
   struct Instruct {  // by the operator
-    static constexpr std::uint16_t since = 13;
     Instruction instruction = Instruction::pay;
     bool operator==(const Instruct&) const = default;
   };
   // A successful intent that a restore has lost. It completes the order, or else is refunded. With
   // `lost`, it makes the order again as a cancelled one, so that the usual rules return its money.
   struct AdoptPayment {
-    static constexpr std::uint16_t since = 13;
     PaymentId payment;
     PaymentTerms terms;
     Books books;
     std::string intent;
     std::string charge;
-    AddedField<LostOrder, 13> lost = {};
-    AddedField<bool, 13> is_undone = {};  // true or empty: refunds or disputes took all of it
+    AddedField<LostOrder> lost = {};
+    AddedField<bool> is_undone = {};  // true or empty: refunds or disputes took all of it
     // Those that are open or lost, so that the order does not try to refund what they took.
-    AddedField<std::vector<Dispute>, 13> disputes = {};
+    AddedField<std::vector<Dispute>> disputes = {};
     bool operator==(const AdoptPayment&) const = default;
   };
   struct Reinstate {  // see is_paid_again()
-    static constexpr std::uint16_t since = 13;
     TicketId ticket;
     bool operator==(const Reinstate&) const = default;
   };
   struct NoteHandback {  // only from the allocator
-    static constexpr std::uint16_t since = 13;
     TicketId ticket;
     UserId holder;
     bool operator==(const NoteHandback&) const = default;
   };
   struct NoteHolder {
-    static constexpr std::uint16_t since = 13;
     UserId holder;
     bool is_closed = false;
     bool operator==(const NoteHolder&) const = default;
@@ -105,7 +93,7 @@ struct OrderBookMessages : OrderModel {
     UserId buyer;
     PaymentId payment;
     Books books;
-    AddedField<Entry, 13> entry = {};
+    AddedField<Entry> entry = {};
     bool operator==(const BooksChanged&) const = default;
   };
   struct PaymentAdopted {  // Paid or RefundDue follows
@@ -115,8 +103,8 @@ struct OrderBookMessages : OrderModel {
     Books books;
     std::string intent;
     TimeMs at = 0;
-    AddedField<LostOrder, 13> lost = {};  // then it may be the order's first event
-    AddedField<bool, 13> is_undone = {};
+    AddedField<LostOrder> lost = {};  // then it may be the order's first event
+    AddedField<bool> is_undone = {};
     bool operator==(const PaymentAdopted&) const = default;
   };
 };

@@ -15,7 +15,6 @@ struct OrderPayLaterMessages : OrderModel {
   // ---- commands
   // Money has arrived at the box office or at the bank. The caller has checked who says so.
   struct RecordReceipt {
-    static constexpr std::uint16_t since = 14;
     PaymentId payment;  // a repeat of a known one changes nothing
     CounterSale receipt;
     Money amount;  // zero: all that is still due
@@ -24,13 +23,11 @@ struct OrderPayLaterMessages : OrderModel {
   };
   // Staff have paid out all the counter money that the order owes its buyer.
   struct RecordPayback {
-    static constexpr std::uint16_t since = 14;
     RefundId refund;
     UserId member;
     bool operator==(const RecordPayback&) const = default;
   };
   struct MoveDeadline {  // the caller has checked it against the show
-    static constexpr std::uint16_t since = 14;
     TimeMs deadline = 0;
     bool operator==(const MoveDeadline&) const = default;
   };
@@ -43,7 +40,7 @@ struct OrderPayLaterMessages : OrderModel {
     PaymentMode mode = PaymentMode::live;
     Books books;
     TimeMs at = 0;
-    AddedField<Entry, 14> entry = {};
+    AddedField<Entry> entry = {};
     bool operator==(const ReceiptUnapplied&) const = default;
   };
   struct BuyerReminded {

@@ -15,51 +15,42 @@ struct OrderRecordMessages : OrderModel {
   // ---- commands
   // Each holder of the order's tickets is told once of each change of the show since the order.
   struct TellOfChange {
-    static constexpr std::uint16_t since = 13;
     TimeMs changed_at = 0;
     UserId holder;
     bool operator==(const TellOfChange&) const = default;
   };
   struct MoveSeats {  // only from the allocator, which has checked why_not_moved()
-    static constexpr std::uint16_t since = 13;
     std::vector<SeatMove> moves;
     bool operator==(const MoveSeats&) const = default;
   };
   struct SendMessage {  // likewise
-    static constexpr std::uint16_t since = 13;
     SentMessage message;
     bool operator==(const SendMessage&) const = default;
   };
   struct SetContact {  // an empty one erases all earlier ones; the caller has checked who asks
-    static constexpr std::uint16_t since = 13;
     Contact contact;
-    AddedField<bool, 14> may_reissue = {};  // true or empty: all nodes read NewInvoiceRequested
+    AddedField<bool> may_reissue = {};  // true or empty: all nodes read NewInvoiceRequested
     bool operator==(const SetContact&) const = default;
   };
   struct NoteDocument {  // ignored unless it is the order's next one
-    static constexpr std::uint16_t since = 13;
     Document document;
-    AddedField<bool, 14> may_reissue = {};  // as in SetContact
+    AddedField<bool> may_reissue = {};  // as in SetContact
     bool operator==(const NoteDocument&) const = default;
   };
   struct SetGuest {  // only from the allocator, as it places the order
-    static constexpr std::uint16_t since = 13;
     OnlineGuest guest;
     bool operator==(const SetGuest&) const = default;
   };
   struct Assign {  // only from the allocator, which changes the tickets' holder too
-    static constexpr std::uint16_t since = 13;
     UserId buyer;
     bool operator==(const Assign&) const = default;
   };
   struct AcceptTerms {  // the terms of a complete order do not change
-    static constexpr std::uint16_t since = 13;
     UserId by;
     ShopFileId terms;
     bool operator==(const AcceptTerms&) const = default;
   };
   struct SetAnswers {  // replaces all; the caller has checked who asks, and what
-    static constexpr std::uint16_t since = 14;
     Answers answers;
     bool operator==(const SetAnswers&) const = default;
   };
@@ -96,7 +87,7 @@ struct OrderRecordMessages : OrderModel {
   struct DocumentIssued {
     UserId buyer;
     Document document;
-    AddedField<bool, 14> is_unpaid = {};  // true or empty: the order was not paid at that time
+    AddedField<bool> is_unpaid = {};  // true or empty: the order was not paid at that time
     bool operator==(const DocumentIssued&) const = default;
   };
   struct GuestSet {

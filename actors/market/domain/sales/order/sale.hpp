@@ -16,11 +16,11 @@ struct OrderSaleMessages : OrderModel {
   struct StartPayment {
     PaymentId payment;  // new for each attempt; a repeat of a known one meets its first outcome
     UserId payer;
-    std::string token;                             // a card token or a payment method
-    PaymentTerms terms = {};                       // set by OrderService::pay
-    AddedField<Books, 13> books = {};              // likewise
-    AddedField<bool, 14> has_proof = {};           // true or empty: see OrderCounting::needs_proof
-    AddedField<bool, 14> has_parts_prepared = {};  // true or empty; a basket needs it
+    std::string token;                         // a card token or a payment method
+    PaymentTerms terms = {};                   // set by OrderService::pay
+    AddedField<Books> books = {};              // likewise
+    AddedField<bool> has_proof = {};           // true or empty: see OrderCounting::needs_proof
+    AddedField<bool> has_parts_prepared = {};  // true or empty; a basket needs it
     bool operator==(const StartPayment&) const = default;
   };
   struct Captured {
@@ -47,9 +47,9 @@ struct OrderSaleMessages : OrderModel {
   struct SettleByOperator {
     PaymentId payment;
     Verdict verdict = Verdict::not_charged;
-    std::string charge;  // captured: the gateway's name for the money it took
-    std::string note;    // why, for whoever reads the history
-    AddedField<bool, 13> despite_dispute = {};  // true or empty
+    std::string charge;                     // captured: the gateway's name for the money it took
+    std::string note;                       // why, for whoever reads the history
+    AddedField<bool> despite_dispute = {};  // true or empty
     bool operator==(const SettleByOperator&) const = default;
   };
   // The gateway has been asked about it for long enough, and says neither yes nor no.
@@ -65,7 +65,6 @@ struct OrderSaleMessages : OrderModel {
   };
   // The buyer wants to pay in another way. The payment is declined once its intent is cancelled.
   struct LeaveChallenge {
-    static constexpr std::uint16_t since = 14;
     UserId by;
     PaymentId payment;
     bool operator==(const LeaveChallenge&) const = default;
@@ -87,16 +86,16 @@ struct OrderSaleMessages : OrderModel {
     bool by_operator = false;
     std::vector<TicketId> tickets = {};  // empty: all that are not refunded yet
     bool relist = false;
-    AddedField<bool, 13> by_holder = {};           // then it names its tickets; see `return_fee`
-    AddedField<Money, 13> amount = {};             // for the named tickets, or else for none
-    AddedField<std::string, 13> void_reason = {};  // voids the tickets, and refunds nothing
+    AddedField<bool> by_holder = {};           // then it names its tickets; see `return_fee`
+    AddedField<Money> amount = {};             // for the named tickets, or else for none
+    AddedField<std::string> void_reason = {};  // voids the tickets, and refunds nothing
     // The allocator updates the tickets in the same transaction.
-    AddedField<bool, 13> is_cleared = {};
-    AddedField<UserId, 13> member = {};  // who asks, for a sale at the box office
+    AddedField<bool> is_cleared = {};
+    AddedField<UserId> member = {};  // who asks, for a sale at the box office
     // True or empty: puts the named void tickets back on sale. Only from the allocator.
-    AddedField<bool, 13> only_relists = {};
+    AddedField<bool> only_relists = {};
     // For each ticket. Without it, a holder can return only free ones. Only from the allocator.
-    AddedField<Money, 14> return_fee = {};
+    AddedField<Money> return_fee = {};
     bool operator==(const RequestRefund&) const = default;
   };
   // The charges API has no record of the payment. It may still complete it, so the payment is
@@ -119,15 +118,13 @@ struct OrderSaleMessages : OrderModel {
   struct CallOff {  // its show is cancelled
     bool operator==(const CallOff&) const = default;
   };
-  struct EndHold {  // as Cancel; the caller has checked who asks
-    static constexpr std::uint16_t since = 13;
+  struct EndHold {             // as Cancel; the caller has checked who asks
     bool by_operator = false;  // otherwise by the seller
     bool operator==(const EndHold&) const = default;
   };
   // Brings forward the deadline of a resale, of a waiting-list offer, or of an online order that is
   // paid later. Other orders ignore it.
   struct LimitDeadline {
-    static constexpr std::uint16_t since = 13;
     TimeMs latest = 0;
     bool operator==(const LimitDeadline&) const = default;
   };
@@ -141,8 +138,8 @@ struct OrderSaleMessages : OrderModel {
     TimeMs deadline;
     std::optional<OrderedShow> show = {};
     std::optional<OrderedResale> resale = {};
-    AddedField<Basket, 14> basket = {};
-    AddedField<GiftCard, 14> gift_card = {};
+    AddedField<Basket> basket = {};
+    AddedField<GiftCard> gift_card = {};
     AddedField<UserId, 15> pool = {};  // see State::reserved_in
     bool operator==(const Placed&) const = default;
   };
@@ -152,7 +149,7 @@ struct OrderSaleMessages : OrderModel {
     std::string token;
     TimeMs at;
     PaymentTerms terms = {};
-    AddedField<Books, 13> books = {};
+    AddedField<Books> books = {};
     bool operator==(const PaymentStarted&) const = default;
   };
   struct PaymentDeclined {
@@ -167,8 +164,8 @@ struct OrderSaleMessages : OrderModel {
     PaymentId payment;
     std::string charge;
     TimeMs at;
-    AddedField<Entry, 13> entry = {};
-    AddedField<Money, 14> invoiced = {};  // what the documents so far add up to
+    AddedField<Entry> entry = {};
+    AddedField<Money> invoiced = {};  // what the documents so far add up to
     bool operator==(const Paid&) const = default;
   };
   struct Cancelled {
@@ -184,13 +181,13 @@ struct OrderSaleMessages : OrderModel {
     PaymentId payment;
     std::string charge;
     TimeMs at;
-    AddedField<Entry, 13> entry = {};
+    AddedField<Entry> entry = {};
     bool operator==(const RefundDue&) const = default;
   };
   struct Refunded {
     UserId buyer;
     PaymentId payment;
-    AddedField<Entry, 13> entry = {};
+    AddedField<Entry> entry = {};
     bool operator==(const Refunded&) const = default;
   };
   // The gateway will never give this money back (a disputed charge, say): somebody has to.
@@ -199,7 +196,7 @@ struct OrderSaleMessages : OrderModel {
     PaymentId payment;
     std::string reason;
     TimeMs at;
-    AddedField<Entry, 13> entry = {};
+    AddedField<Entry> entry = {};
     bool operator==(const RefundRefused&) const = default;
   };
   // The operator's word. `captured` is followed by Paid, `refunded` by Refunded; `not_charged`
@@ -222,28 +219,28 @@ struct OrderSaleMessages : OrderModel {
     UserId buyer;
     PaymentId payment;
     Refund refund;
-    AddedField<Entry, 13> entry = {};
+    AddedField<Entry> entry = {};
     bool operator==(const RefundChanged&) const = default;
   };
   struct DisputeChanged {
     UserId buyer;
     PaymentId payment;
     Dispute dispute;
-    AddedField<Entry, 13> entry = {};
+    AddedField<Entry> entry = {};
     bool operator==(const DisputeChanged&) const = default;
   };
   struct TransferReversed {
     UserId buyer;
     PaymentId payment;
     Money reversed;  // in total
-    AddedField<Entry, 13> entry = {};
+    AddedField<Entry> entry = {};
     bool operator==(const TransferReversed&) const = default;
   };
   struct TicketReturned {
     UserId buyer;
     TicketReturn returned;
-    AddedField<Entry, 13> entry = {};
-    AddedField<bool, 13> is_undone = {};  // true or empty: the buyer has the ticket again
+    AddedField<Entry> entry = {};
+    AddedField<bool> is_undone = {};  // true or empty: the buyer has the ticket again
     bool operator==(const TicketReturned&) const = default;
   };
   struct RecheckScheduled {
@@ -255,12 +252,12 @@ struct OrderSaleMessages : OrderModel {
   struct TicketResold {
     UserId buyer;
     TicketResale resale;
-    AddedField<Entry, 13> entry = {};
+    AddedField<Entry> entry = {};
     bool operator==(const TicketResold&) const = default;
   };
   struct CalledOff {
     UserId buyer;
-    AddedField<Entry, 13> entry = {};
+    AddedField<Entry> entry = {};
     bool operator==(const CalledOff&) const = default;
   };
   struct DeadlineMoved {

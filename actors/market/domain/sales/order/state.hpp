@@ -90,8 +90,8 @@ struct OrderModel {
     std::vector<Dispute> disputes = {};
     Money reversed = {};    // of the seller's transfer, as last reported by reverse_transfer
     TimeMs recheck_at = 0;  // see ChargeNotFound
-    AddedField<Books, 13> books = {};
-    AddedField<std::vector<Posting>, 13> balances = {};  // the sum of its entries, once it has one
+    AddedField<Books> books = {};
+    AddedField<std::vector<Posting>> balances = {};  // the sum of its entries, once it has one
     bool operator==(const Payment&) const = default;
     // Also recognises sandbox charges that have no recorded terms.
     [[nodiscard]] PaymentMode mode() const;
@@ -133,21 +133,21 @@ struct OrderModel {
     std::optional<OrderedResale> resale = {};
     std::vector<TicketResale> resold = {};
     bool is_called_off = false;
-    AddedField<ToldOfChange, 13> told = {};  // of the show's latest change
-    AddedField<bool, 13> is_lost = {};       // true or empty: see AdoptPayment
-    AddedField<Contact, 13> contact = {};
-    AddedField<std::uint64_t, 13> contact_changes = {};
-    AddedField<std::vector<Document>, 13> documents = {};  // never an empty list
-    AddedField<std::vector<SentMessage>, 13> messages = {};
-    AddedField<OnlineGuest, 13> guest = {};
-    AddedField<AcceptedTerms, 13> accepted_terms = {};
-    AddedField<Answers, 14> answers = {};
-    AddedField<std::uint64_t, 14> answer_changes = {};
-    AddedField<bool, 14> is_reminded = {};        // true or empty
-    AddedField<bool, 14> needs_new_invoice = {};  // likewise
+    AddedField<ToldOfChange> told = {};  // of the show's latest change
+    AddedField<bool> is_lost = {};       // true or empty: see AdoptPayment
+    AddedField<Contact> contact = {};
+    AddedField<std::uint64_t> contact_changes = {};
+    AddedField<std::vector<Document>> documents = {};  // never an empty list
+    AddedField<std::vector<SentMessage>> messages = {};
+    AddedField<OnlineGuest> guest = {};
+    AddedField<AcceptedTerms> accepted_terms = {};
+    AddedField<Answers> answers = {};
+    AddedField<std::uint64_t> answer_changes = {};
+    AddedField<bool> is_reminded = {};        // true or empty
+    AddedField<bool> needs_new_invoice = {};  // likewise
     // With either of these, `ticket` has the order's own ID and its total, and does not exist.
-    AddedField<Basket, 14> basket = {};
-    AddedField<GiftCard, 14> gift_card = {};
+    AddedField<Basket> basket = {};
+    AddedField<GiftCard> gift_card = {};
     AddedField<UserId, 15> reserved_in = {};  // the pool() of a standalone ticket or a resale
     bool operator==(const State&) const = default;
     [[nodiscard]] bool has_tickets() const { return !basket && !gift_card; }

@@ -22,9 +22,3 @@ std::optional<WriteBatch> derive_copied(const Journal& journal, ShardNumber shar
 }
 
 }  // namespace usher
-
-// Applications may rely on these includes. Usher's own build does not.
-#ifndef USHER_LEAN_HEADERS
-#include "persistence/journal/record_codec.hpp"
-#include "persistence/key_layout.hpp"
-#endif

@@ -4,8 +4,8 @@
 
 #include <utility>
 
-#include "actors/market/core/task.hpp"
 #include "actors/runtime/door.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

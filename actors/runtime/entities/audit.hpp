@@ -22,8 +22,3 @@ bool is_derived_wrongly(const Journal& journal, ShardNumber shard, const std::st
 }
 
 }  // namespace usher
-
-// Applications may rely on these includes. Usher's own build does not.
-#ifndef USHER_LEAN_HEADERS
-#include "persistence/key_layout.hpp"
-#endif

@@ -24,8 +24,8 @@
 #include <utility>
 #include <variant>
 
-#include "actors/market/core/answers.hpp"
-#include "actors/market/core/task_steps.hpp"
+#include "actors/runtime/answers.hpp"
+#include "actors/runtime/tasks/task_steps.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {

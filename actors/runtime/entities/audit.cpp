@@ -1,4 +1,4 @@
-#include "actors/runtime/projections/audit.hpp"
+#include "actors/runtime/entities/audit.hpp"
 
 #include <algorithm>
 #include <map>

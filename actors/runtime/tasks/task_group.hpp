@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/core/task.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 

@@ -1,4 +1,4 @@
-#include "actors/market/core/task_steps.hpp"
+#include "actors/runtime/tasks/task_steps.hpp"
 
 #include <exception>
 

@@ -1,4 +1,4 @@
-#include "actors/runtime/projections/copied.hpp"
+#include "actors/runtime/entities/copied.hpp"
 
 #include <unordered_map>
 

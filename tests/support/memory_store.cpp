@@ -1,4 +1,4 @@
-#include "persistence/memory_store.hpp"
+#include "tests/support/memory_store.hpp"
 
 #include <set>
 #include <utility>
