@@ -23,7 +23,7 @@
 #include "http/front/net/front_state.hpp"
 #include "http/front/open_routes.hpp"
 #include "http/front/text.hpp"
-#include "http/organisations/oversight.hpp"
+#include "http/organisations/access.hpp"
 
 namespace usher::http {
 namespace {

@@ -5,7 +5,6 @@
 
 #include "actors/market/accounts/registration.hpp"
 #include "actors/market/accounts/second_factors.hpp"
-#include "http/accounts/users.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/sessions.hpp"

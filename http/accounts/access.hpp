@@ -8,6 +8,8 @@
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/accounts/audit_log.hpp"
+#include "actors/market/domain/outbox/mail.hpp"
+#include "actors/market/domain/sales/order.hpp"
 #include "base/json_writer.hpp"
 #include "http/core/context.hpp"
 
@@ -51,13 +53,32 @@ Task<Seen<AuditEntry>> record_audit(Context& context, const Request& request, Au
 RouteTask<> refuse_unless_audited(Context& context, const Request& request, AuditAction action,
                                   std::string target);
 
-// For an action that others may take too, or that needs no reason. It records nothing for them, nor
-// below cluster version 13.
+// For an action that others may take too, or that needs no reason. It records nothing for them.
 RouteTask<> audit_operator(Context& context, const Request& request, AuditAction action,
                            std::string target);
 
 [[nodiscard]] Response mail_is_off();
 [[nodiscard]] Response link_is_invalid();
 [[nodiscard]] Response address_is_unproved();
+
+// Mails the link that completes a free order, once for each order.
+Task<Seen<Mail>> mail_link_for(Context& context, const Request& request, std::string email,
+                               OrderId id, const Order::State& order);
+
+// The request has shown a mailed link, and the account's password or session. This records that,
+// and adds the address's orders to the account.
+RouteTask<> note_proof(Context& context, AccountRow account);
+
+// Failures count as failed sign-ins. `field` is named in the error.
+RouteTask<> refuse_wrong_password(Context& context, const Request& request, Email name,
+                                  std::string hash, Credentials typed, std::string field);
+
+// Sets the session cookie, unless the account is blocked. The caller has checked its second factor.
+[[nodiscard]] Response begin_session(const Context& context, int status,
+                                     const Account::State& account);
+// `issued_at` is when its user has last shown a password or a link.
+void set_session_cookie(const Context& context, Response& response, const Account::State& account,
+                        TimeMs issued_at);
+[[nodiscard]] Response account_blocked();
 
 }  // namespace usher::http

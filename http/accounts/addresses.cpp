@@ -2,15 +2,11 @@
 
 #include "actors/market/accounts/registration.hpp"
 #include "actors/market/accounts/sealed_tokens.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/core/sealing.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/language/language.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "base/hex.hpp"
 #include "http/accounts/access.hpp"
-#include "http/accounts/links.hpp"
-#include "http/accounts/users.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/office_forms.hpp"
@@ -46,7 +42,6 @@ Reply request_change(Context& context, const Request& request, const JsonValue& 
                      const AccountRow& account) {
   const auto email = co_await read_email(body);
   if (!context.options.sends_mail()) co_return mail_is_off();
-  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().error());
   if (!account.state.can_change_address())
     co_return problem(rejected_as(Rejection::address_not_changeable).error());
   co_await require_credentials(context, request, body, "password", account);

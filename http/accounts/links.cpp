@@ -1,21 +1,16 @@
 // Signing in by a mailed link, which proves the address and opens its orders: /api/users/link.
-#include "http/accounts/links.hpp"
-
 #include <utility>
 
 #include "actors/market/accounts/registration.hpp"
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/audience/contacts.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/core/sealing.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/customers/recovery.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "http/accounts/access.hpp"
 #include "http/accounts/operators.hpp"
-#include "http/accounts/users.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
@@ -45,7 +40,6 @@ Reply request_link(Context& context, const Request& request, const JsonValue& bo
   if (!can_name_account(email))
     co_return field_error(code::invalid_email, phrase("Email must be valid"), "email");
   if (!context.options.sends_mail()) co_return mail_is_off();
-  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().error());
   const auto claimed = co_await attempt_of(context, request);
   const Mail::Command queue = Mail::Queue{link_mail(context, request), email};
   co_await context.market.outbox.ask(MailId{claimed.id}, queue, context.ask_options());
@@ -193,7 +187,6 @@ Task<Seen<Mail>> mail_link_for(Context& context, const Request& request, std::st
 }
 
 RouteTask<> note_proof(Context& context, AccountRow account) {
-  if (!all_nodes_read_release_0_5()) co_return {};
   co_await prove_account(context.call_by({}), account, /*removes_password=*/false);
   co_await attempt(link_routes::open_orders_of(context, account));
   co_return {};

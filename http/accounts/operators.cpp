@@ -3,8 +3,6 @@
 
 #include <utility>
 
-#include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/customers/operators.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "http/accounts/access.hpp"
@@ -45,7 +43,6 @@ Reply list(Context& context, const Request&) {
 // Anybody can sign up with another person's address, so the address must be proved.
 Reply add(Context& context, const Request& request, const JsonValue& body) {
   const auto email = co_await read_email(body);
-  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().error());
   const auto account = co_await attempt(account_by_address(context, email));
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
   if (!account || !account->state.is_active() ||
@@ -64,7 +61,6 @@ Reply add(Context& context, const Request& request, const JsonValue& body) {
 
 // DELETE /api/admin/operators/:id {reason}  ->  204 | 400 | 401 | 403 | 404 | 503
 Reply remove(Context& context, const Request& request) {
-  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().error());
   const UserId user{std::string{request.path_param("id")}};
   if (!OrderId::parse(user.text)) co_return not_found();
   if (user.text == request.verified_as)  // so the last one stays

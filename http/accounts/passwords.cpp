@@ -3,13 +3,10 @@
 
 #include "actors/market/accounts/password_service.hpp"
 #include "actors/market/accounts/sealed_tokens.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/customers/recovery.hpp"
 #include "actors/market/organisations/oversight.hpp"
 #include "base/text.hpp"
 #include "http/accounts/access.hpp"
-#include "http/accounts/links.hpp"
-#include "http/accounts/users.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
@@ -71,7 +68,7 @@ Reply change(Context& context, const Request& request, const JsonValue& body,
 
 // GET /api/users/password-reset  ->  200
 Reply offers_reset(Context& context, const Request&) {
-  const bool available = context.options.sends_mail() && all_nodes_read_customer_records();
+  const bool available = context.options.sends_mail();
   auto text = json_of(
       [&](JsonWriter& json) { json.begin_object().field("available", available).end_object(); });
   co_return json_response(200, std::move(text));
@@ -81,8 +78,6 @@ Reply offers_reset(Context& context, const Request&) {
 // The answer does not tell whether the account exists or has reached its limit.
 Reply request_reset(Context& context, const Request&, const JsonValue& body) {
   if (!context.options.sends_mail()) co_return mail_is_off();
-  if (!all_nodes_read_customer_records())
-    co_return problem(failed_with(Failure::unavailable).error());
   const std::string address{trimmed(body.as_text("email").value_or(""))};
   if (!is_email(address))
     co_return field_error(code::invalid_email, phrase("Email must be valid"), "email");

@@ -3,12 +3,9 @@
 
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/accounts/second_factors.hpp"
-#include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/organisations/founding.hpp"
 #include "http/accounts/access.hpp"
-#include "http/accounts/users.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
@@ -26,7 +23,6 @@ constexpr DurationMs enrolment_ms = 3'600'000;
 // No link gets around a second factor, so a stranger must not put one on somebody else's address.
 RouteTask<AccountRow> enrolling_account(Context& context, const Request& request) {
   auto account = co_await own_account(context, request);
-  if (!all_nodes_read_release_0_5()) co_return std::unexpected{problem(awaits_upgrade().error())};
   if (context.options.sends_mail() && !account.state.is_proved)
     co_return std::unexpected{address_is_unproved()};
   co_return account;
@@ -110,7 +106,6 @@ Reply remove(Context& context, const Request& request, const JsonValue& body,
 
 // DELETE /api/admin/accounts/:id/second-factor {reason}  ->  204 | 400 | 401 | 404 | 503
 Reply remove_as_operator(Context& context, const Request& request) {
-  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().error());
   const UserId user{std::string{request.path_param("id")}};
   const auto account = co_await account_by_id(context, user);
   if (account.state.closed) co_return not_found();

@@ -1,6 +1,4 @@
 // Accounts and sessions: /api/users.
-#include "http/accounts/users.hpp"
-
 #include <functional>
 #include <memory>
 #include <optional>
@@ -12,6 +10,7 @@
 #include "actors/market/accounts/registration.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/sealing.hpp"
+#include "base/byte_order_mark.hpp"
 #include "http/accounts/access.hpp"
 #include "http/core/context.hpp"
 #include "http/core/error_codes.hpp"
@@ -110,17 +109,11 @@ Reply sign_up_again(Context& context, const Request& request, Credentials creden
 }
 
 // A claim is never erased, so it keeps only a keyed hash of the address, and nothing of the body.
-MadeOnce sign_up_once(const Context& context, const Request& request,
-                      const std::optional<std::string>& key, const Email& address) {
-  auto once = once_of(key, request, /*user=*/{}, "POST /api/users/signup", {address.text},
-                      context.deadline());
-  if (!once.key) return once;
-  const auto keyed = fingerprint_of(
-      {hmac_of(key_for_signing(context.options.auth.key), "sign-up " + address.text)});
-  // Release 0.3.0 stores and compares the unkeyed one.
-  once.key->older_fingerprint =
-      all_nodes_read_release_0_4() ? std::exchange(once.key->fingerprint, keyed) : keyed;
-  return once;
+MadeOnce sign_up_once(const Context& context, const std::optional<std::string>& key,
+                      const Email& address) {
+  const std::string hash =
+      hmac_of(without_bom(context.options.auth.key), "sign-up " + address.text);
+  return once_of(key, /*user=*/{}, "POST /api/users/signup", {hash}, context.deadline());
 }
 
 // POST /api/users/signup {email, password}  ->  201 | 400 | 422 | 429 | 503
@@ -138,7 +131,7 @@ Reply sign_up(Context& context, const Request& request, const JsonValue& body) {
 
   // Accounts have ids of the same form as everything else, in the slot of their stream.
   const auto drawn = market.ids.new_order_id(slot_of_text(credentials.account.text));
-  const MadeOnce once = sign_up_once(context, request, key, credentials.account);
+  const MadeOnce once = sign_up_once(context, key, credentials.account);
   const auto claim = co_await usher::claim(market, once, drawn.bytes());
   const UserId user{OrderId{claim.id}.hex()};
 

@@ -3,7 +3,6 @@
 #include <array>
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
 #include "base/text.hpp"
 #include "http/accounts/access.hpp"
@@ -15,18 +14,12 @@
 
 namespace usher::http {
 
-Task<Seen<Ticket>> amend_ticket(Context& context, TicketId id, Ticket::Command command,
-                                std::optional<Version> if_version) {
-  if (!all_nodes_read_payment_terms())
-    return answered<Seen<Ticket>>(failed_with(Failure::unavailable));
-  return context.market.tickets.ask(id, std::move(command), {context.deadline(), if_version});
-}
-
 RouteTask<Seen<Ticket>> amend_as_asked(Context& context, const Request& request, TicketId id,
                                        Ticket::Command command) {
   const auto version =
       co_await required_version<Ticket>(context, request, context.market.tickets, id);
-  co_return co_await amend_ticket(context, id, std::move(command), version);
+  co_return co_await context.market.tickets.ask(id, std::move(command),
+                                                {context.deadline(), version});
 }
 
 Task<Seen<TicketKeys>> ticket_keys(Context& context, bool may_be_cached) {

@@ -13,10 +13,7 @@
 
 namespace usher::http {
 
-// For commands that nodes of an older version do not know.
-Task<Seen<Ticket>> amend_ticket(Context& context, TicketId id, Ticket::Command command,
-                                std::optional<Version> if_version = {});
-// The same under the request's If-Match.
+// Sends the command under the request's If-Match.
 RouteTask<Seen<Ticket>> amend_as_asked(Context& context, const Request& request, TicketId id,
                                        Ticket::Command command);
 Task<Seen<TicketKeys>> ticket_keys(Context& context, bool may_be_cached = true);

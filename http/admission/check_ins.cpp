@@ -8,7 +8,6 @@
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/admission/undo_admission.hpp"
 #include "actors/market/audience/order_search.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
@@ -23,10 +22,9 @@
 #include "http/core/problem.hpp"
 #include "http/core/reader.hpp"
 #include "http/core/repeats.hpp"
-#include "http/core/sellers.hpp"
 #include "http/front/bearer.hpp"
 #include "http/front/json.hpp"
-#include "http/sales/order_additions_view.hpp"
+#include "http/sales/sale_view.hpp"
 #include "http/shows/occasions.hpp"
 
 namespace usher::http {
@@ -109,7 +107,6 @@ std::expected<Attempt, Response> attempt_in(Context& context, const JsonValue& b
 }
 
 RouteTask<std::optional<ShowSummary>> show_if_any(Context& context, ShowId id) {
-  if (!all_nodes_read_release_0_5()) co_return std::nullopt;
   auto show = co_await attempt(cached_show_summary(context.call_by({}), id));
   if (show) co_return std::optional{*std::move(show)};
   if (is(show.error(), Rejection::not_found)) co_return std::nullopt;

@@ -11,7 +11,6 @@
 #include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
-#include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
 #include "http/front/base64.hpp"
 #include "http/front/json.hpp"
@@ -100,7 +99,7 @@ Reply add_link(bool is_replay, Context& context, const Request& request, const J
   const auto attempt = co_await attempt_of(context, request);
   const Ticket::Staff wanted{seller, show_id};
   const DoorStaffId record = record_for(wanted);
-  std::string token = staff_token(record, attempt.secret);
+  const std::string token = staff_token(record, attempt.secret);
   const StaffLink granted{.id = StaffLinkId{attempt.id},
                           .label = label,
                           .staff = wanted,
@@ -114,8 +113,6 @@ Reply add_link(bool is_replay, Context& context, const Request& request, const J
   co_await seller_for(context, request, Action::manage_staff_links);
   for (const StaffLink& link : staff.state->links) {
     if (link.id != granted.id) continue;
-    // The first request came before the cluster's upgrade.
-    if (link.digest != granted.digest) token = staff_token(door_staff_of(seller), attempt.secret);
     co_return private_json(201, json_of([&](JsonWriter& json) { write_link(json, link, token); }));
   }
   co_return error_response(404, phrase("The link that this request created has been revoked"));

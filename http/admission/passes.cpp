@@ -17,10 +17,9 @@
 #include "http/core/partial_lists.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
-#include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
 #include "http/front/json.hpp"
-#include "http/sales/seller_account.hpp"
+#include "http/sales/payment_access.hpp"
 
 namespace usher::http {
 namespace pass_routes {
@@ -232,7 +231,7 @@ Reply end_resale(Context& context, const Request& request, const Holding& holdin
       request.headers.find("If-Match") || request.headers.find("If-None-Match");
   const Ticket::State& ticket = holding.pass.ticket;
   // A standalone ticket that was never offered does not know its holder.
-  const Ticket::Command end = resale_withdrawal(holding.claimant.user);
+  const Ticket::Command end = Ticket::WithdrawResale{holding.claimant.user};
   auto answering = ticket.resale || (is_conditional && ticket.sale()->holder)
                        ? change(context, request, holding, end)
                        : render(context, std::vector<Pass>(1, holding.pass), Shape::one);

@@ -5,22 +5,18 @@
 
 #include "actors/market/admission/own_answers.hpp"
 #include "actors/market/audience/contacts.hpp"
-#include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "http/accounts/access.hpp"
 #include "http/audience/cash_report.hpp"
-#include "http/baskets/exchange.hpp"
+#include "http/baskets/access.hpp"
 #include "http/codes/typed_code.hpp"
 #include "http/core/downloads.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/office_forms.hpp"
 #include "http/core/paging.hpp"
-#include "http/core/problem.hpp"
 #include "http/core/reader.hpp"
-#include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
 #include "http/front/json.hpp"
 #include "http/invoices/period.hpp"
@@ -46,7 +42,6 @@ Reply post_sale(Context& context, const Request& request, const JsonValue& body,
                                    /*is_at_counter=*/true);
   auto counter = co_await read_counter_sale(body);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
-  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().error());
   const ShowId id = wanted.show_id();
   const Invocation call = context.call_by(caller);
   const auto show = co_await show_summary_for(call, Action::sell_at_counter, id);
@@ -63,12 +58,12 @@ Reply post_sale(Context& context, const Request& request, const JsonValue& body,
     asked.emplace_back(body.text_of("payBy"));
     additions.pay_by = co_await read_pay_by(body, show.occasion, context.market.now());
   }
-  const auto once = once_of(key, request, caller.user.value_or(show.seller).text,
+  const auto once = once_of(key, caller.user.value_or(show.seller).text,
                             "POST /api/box-office/sales", asked, context.deadline());
   checkout.once = scoped_to(id.slot(), key, once);
   if (!checkout.wanted.code.empty())
     checkout.code = co_await typed_code(context, request, caller.user, id, checkout.wanted.code);
-  if (std::string tag = language_of(request).tag(); !tag.empty() && all_nodes_read_release_0_5())
+  if (std::string tag = language_of(request).tag(); !tag.empty())
     counter.sale.language = std::move(tag);
   counter.mode = context.market.ledger.gateway().mode();
   const auto sold = co_await sell_at_counter(call, std::move(checkout), std::move(counter));

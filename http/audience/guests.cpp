@@ -5,7 +5,7 @@
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/audience/contacts.hpp"
 #include "http/accounts/access.hpp"
-#include "http/baskets/exchange.hpp"
+#include "http/baskets/access.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
@@ -52,7 +52,7 @@ Reply post_guest_order(Context& context, const Request& request, const JsonValue
   const auto old = co_await add_exchange(context, body, session.user, checkout);
   if (old && !old->email.empty()) contact = *old;
   const auto once =
-      once_of(key, request, session.user.text, "POST /api/guests/orders",
+      once_of(key, session.user.text, "POST /api/guests/orders",
               order_fingerprint(context, checkout.wanted, contact), context.deadline());
   checkout.once = scoped_to(show.slot(), key, once);
   checkout.guest = guest_details(context, request, show, contact);

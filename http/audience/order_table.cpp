@@ -15,7 +15,6 @@
 #include "http/core/office_forms.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/problem.hpp"
-#include "http/core/sellers.hpp"
 #include "http/front/json.hpp"
 #include "http/invoices/period.hpp"
 #include "http/sales/payment_access.hpp"

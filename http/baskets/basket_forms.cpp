@@ -1,6 +1,7 @@
 #include "http/baskets/basket_forms.hpp"
 
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "actors/market/domain/price_text.hpp"
@@ -21,7 +22,7 @@ constexpr std::size_t typed_code_length_max = 80;
 constexpr std::size_t guest_token_length_max = 512;
 
 std::string item_name(const char* list, std::size_t index) {
-  return std::string{list} + '[' + std::to_string(index) + ']';
+  return std::format("{}[{}]", list, index);
 }
 
 bool has_value(const JsonValue& object, const char* name) {

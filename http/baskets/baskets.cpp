@@ -1,4 +1,5 @@
 // Baskets: their quotes and payments, returns through one, and refunding all that one bought.
+#include <format>
 #include <utility>
 
 #include "actors/market/admission/guest_links.hpp"
@@ -6,9 +7,8 @@
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/parts.hpp"
 #include "http/accounts/access.hpp"
+#include "http/baskets/access.hpp"
 #include "http/baskets/basket_view.hpp"
-#include "http/baskets/exchange.hpp"
-#include "http/baskets/typed_card.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/repeats.hpp"
 #include "http/core/sessions.hpp"
@@ -30,7 +30,7 @@ RouteTask<BasketRequest> request_of(Context& context, const Request& request,
     wanted.orders.push_back(named);
   }
   for (const BasketForm::Card& typed : form.gift_cards) {
-    const std::string field = "giftCards[" + std::to_string(wanted.gift_cards.size()) + ']';
+    const std::string field = std::format("giftCards[{}]", wanted.gift_cards.size());
     const auto card = co_await typed_card(context, request, typed.code, field);
     wanted.gift_cards.push_back({card.id, typed.most});
   }

@@ -1,10 +1,10 @@
-#include "http/baskets/exchange.hpp"
-
+// What the routes that name somebody's order in their body share.
 #include <utility>
 
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/baskets/exchanges.hpp"
 #include "http/accounts/access.hpp"
+#include "http/baskets/access.hpp"
 #include "http/core/error_codes.hpp"
 
 namespace usher::http {

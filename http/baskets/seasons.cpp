@@ -3,22 +3,20 @@
 #include <utility>
 
 #include "actors/market/baskets/renewals.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/payment_service.hpp"
 #include "actors/market/shows/shared_reads.hpp"
 #include "actors/market/venues/venue_service.hpp"
 #include "http/accounts/access.hpp"
+#include "http/baskets/access.hpp"
 #include "http/baskets/basket_forms.hpp"
 #include "http/baskets/basket_view.hpp"
-#include "http/baskets/shoppers.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/reader.hpp"
 #include "http/core/repeats.hpp"
-#include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
@@ -63,7 +61,7 @@ Task<OfferCache::Value> read_offers(Invocation call, UserId seller, Currency cur
   const auto offers = std::make_shared<Offers>();
   JsonWriter json{offers->json};
   json.begin_object();
-  json.field("baskets", all_nodes_read_release_0_5());
+  json.field("baskets", true);
   json.field("takesGiftCards", venue.has_sold_gift_cards && !payouts.pays_out);
   json.field("giftCards", venue.sells_gift_cards && !payouts.pays_out);
   write_seasons(json.key("seasons"), currency, seller, venue.seasons);

@@ -1,8 +1,8 @@
-#include "http/baskets/shoppers.hpp"
-
+// Who orders a season or a gift card: an account, a guest, or the box office for a guest.
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/organisations/membership.hpp"
+#include "http/baskets/access.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/office_forms.hpp"
 #include "http/core/problem.hpp"

@@ -7,7 +7,6 @@
 #include "http/core/paging.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
-#include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
 #include "http/front/json.hpp"
 #include "http/invoices/period.hpp"
@@ -154,7 +153,7 @@ Reply try_code(Context& context, const Request& request, const JsonValue& body, 
   if (!std::ranges::contains(covered, true))
     co_return problem(
         rejected_as(Rejection::invalid_code, phrase("The code applies to no ticket of this show"))
-            .value());
+            .error());
   const FoundShow show{id, found.show};
   co_return co_await show_response(context, request, show, 200, found.voucher.get());
 }

@@ -81,12 +81,8 @@ std::optional<Claims> signed_claims(const AuthOptions& options, std::string_view
 
   // A third dot would be part of the signature, where it is no digit.
   const auto mac = from_base64(token.substr(second + 1));
-  const auto is_signed_with = [&](std::string_view key) {
-    const auto expected = hmac_of(key, token.substr(0, second));
-    return mac && !expected.empty() && equal_in_constant_time(*mac, expected);
-  };
-  if (!is_signed_with(options.key) && !is_signed_with(with_bom_toggled(options.key)))
-    return std::nullopt;
+  const auto expected = hmac_of(without_bom(options.key), token.substr(0, second));
+  if (!mac || expected.empty() || !equal_in_constant_time(*mac, expected)) return std::nullopt;
 
   // From here on the text is one that a holder of the key has signed.
   if (!is_known_header(token.substr(0, first))) return std::nullopt;
@@ -186,7 +182,7 @@ std::string issue_token(const AuthOptions& options, const Session& session, Time
     json.end_object();
   });
   std::string token = usual_header() + '.' + base64_url(payload);
-  const std::string mac = hmac_of(key_for_signing(options.key), token);
+  const std::string mac = hmac_of(without_bom(options.key), token);
   return token + '.' + base64_url(mac);
 }
 

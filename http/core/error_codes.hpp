@@ -1,6 +1,6 @@
-// Every code that the shop's errors carry: the engine's, the runtime's, and what only a shop can
-// say. These headers alone decide them; docs/openapi.yaml (ErrorCode) explains every one, and a
-// test compares the two. A code never changes its meaning.
+// The error codes that the shop's routes use, beside those of the engine and the runtime. The codes
+// of rejections are in actors/market/domain/rejection.hpp. docs/openapi.yaml (ErrorCode) explains
+// every code, and a test compares them. A code never changes its meaning.
 #pragma once
 
 #include "actors/market/domain/sales/decline.hpp"
@@ -36,53 +36,26 @@ inline constexpr ErrorCode invalid_cursor{"invalid_cursor"};
 inline constexpr ErrorCode history_gone{"history_gone"};
 // What the market says no to.
 inline constexpr ErrorCode ticket_reserved{"ticket_reserved"};
-inline constexpr ErrorCode ticket_locked{"ticket_locked"};
-inline constexpr ErrorCode order_complete{"order_complete"};
-inline constexpr ErrorCode order_cancelled{"order_cancelled"};
-inline constexpr ErrorCode order_expired{"order_expired"};
-inline constexpr ErrorCode payment_in_flight{"payment_in_flight"};
-inline constexpr ErrorCode payment_declined{"payment_declined"};
-inline constexpr ErrorCode too_many_payments{"too_many_payments"};
-inline constexpr ErrorCode payment_settled{"payment_settled"};
 inline constexpr ErrorCode invalid_settlement{"invalid_settlement"};
-inline constexpr ErrorCode too_many_reservations{"too_many_reservations"};
 inline constexpr ErrorCode email_in_use{"email_in_use"};
 inline constexpr ErrorCode invalid_order{"invalid_order"};
-inline constexpr ErrorCode not_on_sale{"not_on_sale"};
-inline constexpr ErrorCode sold_out{"sold_out"};
-inline constexpr ErrorCode no_seats_together{"no_seats_together"};
-inline constexpr ErrorCode buyer_limit{"buyer_limit"};
-inline constexpr ErrorCode not_sold_out{"not_sold_out"};
-inline constexpr ErrorCode too_many_unpaid_places{"too_many_unpaid_places"};
-inline constexpr ErrorCode too_many_holds{"too_many_holds"};
-inline constexpr ErrorCode too_many_shows{"too_many_shows"};
 // Payments, refunds and payouts.
-inline constexpr ErrorCode too_many_declines{"too_many_declines"};
 inline constexpr ErrorCode invalid_refund{"invalid_refund"};
-inline constexpr ErrorCode not_refundable{"not_refundable"};
 inline constexpr ErrorCode already_refunded{"already_refunded"};
 inline constexpr ErrorCode payment_disputed{"payment_disputed"};
-inline constexpr ErrorCode too_many_refunds{"too_many_refunds"};
-inline constexpr ErrorCode refund_in_progress{"refund_in_progress"};
-inline constexpr ErrorCode refund_too_large{"refund_too_large"};
-inline constexpr ErrorCode awaits_reconciliation{"awaits_reconciliation"};
 inline constexpr ErrorCode invalid_instruction{"invalid_instruction"};
-inline constexpr ErrorCode payment_mismatch{"payment_mismatch"};
 inline constexpr ErrorCode seller_not_ready{"seller_not_ready"};
 inline constexpr ErrorCode connect_disabled{"connect_disabled"};
 inline constexpr ErrorCode invalid_onboarding{"invalid_onboarding"};
 inline constexpr ErrorCode invalid_signature{"invalid_signature"};
 inline constexpr ErrorCode invalid_event{"invalid_event"};
-// Accounts, moderation, PDFs and waiting rooms.
+// Accounts, moderation and PDFs.
 inline constexpr ErrorCode account_blocked{"account_blocked"};
-inline constexpr ErrorCode account_in_use{"account_in_use"};
 inline constexpr ErrorCode address_unconfirmed{"address_unconfirmed"};
-inline constexpr ErrorCode mail_not_resendable{"mail_not_resendable"};
 inline constexpr ErrorCode invalid_link{"invalid_link"};
 inline constexpr ErrorCode mail_disabled{"mail_disabled"};
 inline constexpr ErrorCode nothing_to_print{"nothing_to_print"};
 inline constexpr ErrorCode reason_required{"reason_required"};
-inline constexpr ErrorCode waiting_room{"waiting_room"};
 inline constexpr ErrorCode common_password{"common_password"};
 inline constexpr ErrorCode account_has_password{"account_has_password"};
 inline constexpr ErrorCode recent_sign_in_required{"recent_sign_in_required"};
@@ -90,14 +63,8 @@ inline constexpr ErrorCode second_factor_required{"second_factor_required"};
 inline constexpr ErrorCode invalid_second_factor{"invalid_second_factor"};
 inline constexpr ErrorCode second_factor_missing{"second_factor_missing"};
 // Organisations.
-inline constexpr ErrorCode invitation_for_another{"invitation_for_another"};
 inline constexpr ErrorCode allowance_used_up{"allowance_used_up"};
 inline constexpr ErrorCode invalid_organisation{"invalid_organisation"};
-inline constexpr ErrorCode role_forbids{"role_forbids"};
-inline constexpr ErrorCode organisation_blocked{"organisation_blocked"};
-inline constexpr ErrorCode organisation_limit{"organisation_limit"};
-inline constexpr ErrorCode last_owner{"last_owner"};
-inline constexpr ErrorCode seller_not_approved{"seller_not_approved"};
 // What it could not do.
 inline constexpr ErrorCode not_ready{"not_ready"};
 
@@ -117,18 +84,8 @@ inline constexpr ErrorCode payment_unclear{decline::payment_unclear};
 inline constexpr ErrorCode payment_not_charged{decline::payment_not_charged};
 inline constexpr ErrorCode payment_refunded{decline::payment_refunded};
 // Codes, check-ins and resales.
-inline constexpr ErrorCode ticket_withdrawn{"ticket_withdrawn"};
-inline constexpr ErrorCode ticket_in_show{"ticket_in_show"};
-inline constexpr ErrorCode ticket_void{"ticket_void"};
-inline constexpr ErrorCode ticket_used{"ticket_used"};
-inline constexpr ErrorCode code_replaced{"code_replaced"};
 inline constexpr ErrorCode wrong_door{"wrong_door"};
-inline constexpr ErrorCode resale_in_progress{"resale_in_progress"};
 inline constexpr ErrorCode resale_price_too_high{"resale_price_too_high"};
-inline constexpr ErrorCode too_many_reissues{"too_many_reissues"};
-inline constexpr ErrorCode too_many_keys{"too_many_keys"};
-inline constexpr ErrorCode key_in_use{"key_in_use"};
-inline constexpr ErrorCode too_many_staff_links{"too_many_staff_links"};
 inline constexpr ErrorCode already_admitted{"already_admitted"};
 inline constexpr ErrorCode code_malformed{"code_malformed"};
 inline constexpr ErrorCode code_foreign{"code_foreign"};
@@ -136,32 +93,29 @@ inline constexpr ErrorCode code_forged{"code_forged"};
 inline constexpr ErrorCode code_key_revoked{"code_key_revoked"};
 inline constexpr ErrorCode unknown_account{"unknown_account"};
 // Sellers' codes, the box office, invoices and messages.
-inline constexpr ErrorCode unknown_code{"unknown_code"};
 inline constexpr ErrorCode invalid_code{"invalid_code"};
-inline constexpr ErrorCode code_used_up{"code_used_up"};
-inline constexpr ErrorCode code_exists{"code_exists"};
-inline constexpr ErrorCode seat_not_movable{"seat_not_movable"};
 inline constexpr ErrorCode invalid_contact{"invalid_contact"};
 inline constexpr ErrorCode invalid_invoice_details{"invalid_invoice_details"};
 inline constexpr ErrorCode invalid_message{"invalid_message"};
-inline constexpr ErrorCode not_returnable{"not_returnable"};
 inline constexpr ErrorCode invalid_answer{"invalid_answer"};
 inline constexpr ErrorCode invalid_receipt{"invalid_receipt"};
 inline constexpr ErrorCode invalid_bank_account{"invalid_bank_account"};
-inline constexpr ErrorCode not_payable_later{"not_payable_later"};
 inline constexpr ErrorCode invalid_basket{"invalid_basket"};
 inline constexpr ErrorCode basket_refused{"basket_refused"};
 inline constexpr ErrorCode invalid_gift_card{"invalid_gift_card"};
-inline constexpr ErrorCode unknown_gift_card{"unknown_gift_card"};
 inline constexpr ErrorCode invalid_season{"invalid_season"};
 inline constexpr ErrorCode outside_entry_time{"outside_entry_time"};
-inline constexpr ErrorCode not_relistable{"not_relistable"};
 inline constexpr ErrorCode account_required{"account_required"};
-inline constexpr ErrorCode address_not_changeable{"address_not_changeable"};
 inline constexpr ErrorCode invalid_identity{"invalid_identity"};
 inline constexpr ErrorCode invalid_gift{"invalid_gift"};
 inline constexpr ErrorCode order_has_account{"order_has_account"};
-inline constexpr ErrorCode too_many_messages{"too_many_messages"};
+// Subscriptions and service tokens.
+inline constexpr ErrorCode invalid_subscription{"invalid_subscription"};
+inline constexpr ErrorCode invalid_grant{"invalid_grant"};
+inline constexpr ErrorCode scope_missing{"scope_missing"};
+inline constexpr ErrorCode too_many_subscriptions{"too_many_subscriptions"};
+inline constexpr ErrorCode subscription_differs{"subscription_differs"};
+inline constexpr ErrorCode lease_ended{"lease_ended"};
 // Pictures.
 inline constexpr ErrorCode picture_too_large{"picture_too_large"};
 inline constexpr ErrorCode invalid_picture{"invalid_picture"};

@@ -4,7 +4,6 @@
 #include <cstdint>
 #include <utility>
 
-#include "actors/market/core/codec.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/errors.hpp"
@@ -28,19 +27,14 @@ RequestKeyId request_key_id(std::string_view user, std::string_view route, std::
   return {fingerprint_of({std::string{user}, std::string{route}, std::string{key}})};
 }
 
-MadeOnce once_of(const std::optional<std::string>& key, const Request& request,
-                 std::string_view user, std::string_view route, const Parts& parts,
-                 TimeMs deadline) {
+MadeOnce once_of(const std::optional<std::string>& key, std::string_view user,
+                 std::string_view route, const Parts& parts, TimeMs deadline) {
   if (!key) return {std::nullopt, deadline};
-  return {OnceKey{request_key_id(user, route, *key), fingerprint_of(parts),
-                  fingerprint_of_body(request.body)},
-          deadline};
+  return {OnceKey{request_key_id(user, route, *key), fingerprint_of(parts)}, deadline};
 }
 
 MadeOnce scoped_to(Slot slot, const std::optional<std::string>& key, MadeOnce once) {
-  // A node of an earlier release would look for the repeat elsewhere.
-  if (!key || !once.key || !key->starts_with("scoped:") || !all_nodes_read_release_0_4())
-    return once;
+  if (!key || !once.key || !key->starts_with("scoped:")) return once;
   once.key->id.bytes[0] = static_cast<std::uint8_t>(slot >> 8);
   once.key->id.bytes[1] = static_cast<std::uint8_t>(slot);
   return once;

@@ -35,9 +35,8 @@ using Parts = std::vector<std::string>;
 using usher::fingerprint_of;
 
 // `route`: "POST /api/tickets". Without a key: nothing is remembered.
-[[nodiscard]] MadeOnce once_of(const std::optional<std::string>& key, const Request& request,
-                               std::string_view user, std::string_view route, const Parts& parts,
-                               TimeMs deadline);
+[[nodiscard]] MadeOnce once_of(const std::optional<std::string>& key, std::string_view user,
+                               std::string_view route, const Parts& parts, TimeMs deadline);
 
 // A key that begins with "scoped:" is stored in the slot of what the request is about, so that the
 // request needs no other shard. Its use for something in another slot is then not noticed.

@@ -1,6 +1,8 @@
 // The guards and inputs (route.hpp) that routes of all features declare.
 #pragma once
 
+#include <string_view>
+
 #include "http/core/context.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json_body.hpp"
@@ -47,5 +49,13 @@ template <class T>
     return read(context, request, action);
   };
 }
+
+// For whom a request sells, if its path does not say.
+inline constexpr std::string_view organisation_header = "Usher-Organisation";
+
+// The organisation of the header or of the API key, or else the signed-in user.
+[[nodiscard]] UserId named_seller(const Request& request, const Principal& caller);
+// The same, and 401, 403 or 503 unless the caller may do this for that seller.
+RouteTask<UserId> seller_for(Context& context, const Request& request, Action action);
 
 }  // namespace usher::http

@@ -10,7 +10,7 @@
 
 #include "base/text.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/docs/api_inputs.hpp"
+#include "http/docs/openapi_yaml.hpp"
 #include "http/front/errors.hpp"
 
 namespace usher::http {

@@ -98,19 +98,6 @@ Complaints unknown_parameters(const Request& request,
   return complaints;
 }
 
-namespace {
-
-// Release 0.1.0 issued the bare row key in hex. Every row key ends with a creation time (8 bytes
-// with the sign bit flipped) and an id (12 bytes).
-bool is_bare_row_key(std::string_view cursor) {
-  constexpr std::size_t suffix_digits = 2 * (8 + 12);
-  return cursor.size() >= suffix_digits &&
-         cursor.substr(cursor.size() - suffix_digits).starts_with("80000") &&
-         from_hex(cursor).has_value();
-}
-
-}  // namespace
-
 std::expected<PageRequest, Response> read_page(const Request& request, const PageLimits& limits,
                                                const ListScope& scope) {
   PageRequest page;
@@ -124,11 +111,6 @@ std::expected<PageRequest, Response> read_page(const Request& request, const Pag
   if (!after) return page;
   const bool fits = !after->empty() && after->size() <= limits.cursor_bytes_max &&
                     std::all_of(after->begin(), after->end(), is_visible);
-  if (fits && is_bare_row_key(*after)) {
-    if (scope.history != 0) return std::unexpected{history_gone()};
-    page.after = std::string{*after};
-    return page;
-  }
   const auto dot = after->find('.');
   const auto place = dot == std::string::npos ? std::string_view{} : after->substr(dot + 1);
   const std::string cursor = cursor_in(scope, place);

@@ -1,5 +1,6 @@
-// The one place where a rejection of the market becomes a status and a text. What any application
-// would say in the same words is in service/refusals.hpp.
+// Turns a refusal of the market into a response, by the table in
+// actors/market/domain/rejection.hpp. What any application would say in the same words is in
+// service/refusals.hpp.
 #pragma once
 
 #include "actors/market/market.hpp"

@@ -1,10 +1,10 @@
-#include "http/core/reason.hpp"
-
+// The reason that somebody gives for an action. It is kept permanently.
 #include <algorithm>
 
 #include "actors/market/mail/mime.hpp"
 #include "base/text.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/validation.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/text.hpp"
 

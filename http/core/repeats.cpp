@@ -9,12 +9,12 @@
 
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/organisations/membership.hpp"
+#include "base/byte_order_mark.hpp"
 #include "base/text.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
-#include "http/core/sellers.hpp"
 #include "http/front/bearer.hpp"
 #include "http/front/json.hpp"
 
@@ -36,7 +36,7 @@ struct KeyedRequest {
 };
 
 std::string keyed_hash(const Context& context, std::string_view text) {
-  return hmac_of(key_for_signing(context.options.auth.key), text);
+  return hmac_of(without_bom(context.options.auth.key), text);
 }
 
 // A session that has ended still names its user, because the first request may have ended it.

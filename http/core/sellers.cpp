@@ -1,6 +1,6 @@
-#include "http/core/sellers.hpp"
-
+// For whom a request sells, if its path does not say.
 #include "actors/market/organisations/membership.hpp"
+#include "http/core/inputs.hpp"
 #include "http/core/sessions.hpp"
 
 namespace usher::http {

@@ -5,17 +5,17 @@
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/ticket_code.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/domain/accounts/mailbox.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/show_service.hpp"
+#include "base/byte_order_mark.hpp"
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
 #include "base/text.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
-#include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
 #include "http/front/bearer.hpp"
 
@@ -27,7 +27,7 @@ namespace {
 constexpr std::size_t network_hash_bytes = 3, mailbox_hash_bytes = 4, visitor_hash_bytes = 8;
 
 std::string hash_of(const Context& context, const std::string& text) {
-  return hmac_of(key_for_signing(context.options.auth.key), text);
+  return hmac_of(without_bom(context.options.auth.key), text);
 }
 
 UserId pool_of(const Context& context, const std::string& prefix, const std::string& text,
@@ -98,8 +98,7 @@ UserId network_pool(const Context& context, const Request& request) {
 
 RouteTask<CallerStanding> standing_of(Context& context, const Request& request, UserId caller) {
   using namespace standings;
-  if (!context.market.rules.limits_holds() || !all_nodes_read_release_0_5())
-    co_return CallerStanding{};
+  if (!context.market.rules.limits_holds()) co_return CallerStanding{};
   if (is_visitor(caller))
     caller = pool_of(context, std::string{visitor_prefix}, caller.text, visitor_hash_bytes);
   const auto found = co_await attempt(current_session(context, request));

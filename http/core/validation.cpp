@@ -5,7 +5,6 @@
 
 #include "actors/market/domain/price_text.hpp"
 #include "base/text.hpp"
-#include "http/accounts/common_passwords.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/text.hpp"

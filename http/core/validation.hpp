@@ -2,6 +2,7 @@
 // rule, in the order of docs/reference/api.md.
 #pragma once
 
+#include <cstddef>
 #include <expected>
 #include <string>
 #include <string_view>
@@ -76,5 +77,15 @@ struct PaymentRequest {
 // Until 26 November 2026: only ASCII letters were put in lower case. Accounts that were made then
 // are found by it.
 [[nodiscard]] Email former_account_name(std::string_view email);
+
+// Recognises passwords that an attacker tries early, with the lists and patterns of zxcvbn.
+// It also counts the account's own address as known. It can take a few milliseconds.
+[[nodiscard]] bool is_common_password(const std::string& password, const std::string& email);
+
+// The reason that somebody gives for an action. It is kept permanently.
+inline constexpr std::size_t reason_bytes_max = 1'000;
+
+// As one line, and without e-mail addresses, which must not outlive their accounts.
+[[nodiscard]] std::expected<std::string, Complaint> read_reason(const std::string& given);
 
 }  // namespace usher::http

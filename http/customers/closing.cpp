@@ -1,10 +1,11 @@
-#include "http/customers/closing.hpp"
+// Closing an account, for its user or for the operator.
+#include "actors/market/customers/closing.hpp"
 
 #include <memory>
 #include <utility>
 
-#include "actors/market/customers/closing.hpp"
 #include "http/core/sessions.hpp"
+#include "http/customers/access.hpp"
 
 namespace usher::http {
 namespace {

@@ -1,10 +1,10 @@
-#include "http/customers/holdings.hpp"
-
+// Everything that the shop stores under one user id, as JSON.
 #include <memory>
 #include <utility>
 
 #include "actors/market/shows/show_control.hpp"
 #include "http/core/json_views.hpp"
+#include "http/customers/access.hpp"
 #include "http/front/json.hpp"
 #include "http/sales/sale_view.hpp"
 #include "http/shows/occasions.hpp"

@@ -7,8 +7,6 @@
 
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/audience/order_search.hpp"
-#include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
@@ -17,9 +15,8 @@
 #include "http/core/paging.hpp"
 #include "http/core/preconditions.hpp"
 #include "http/core/problem.hpp"
-#include "http/core/reason.hpp"
-#include "http/customers/closing.hpp"
-#include "http/customers/holdings.hpp"
+#include "http/core/validation.hpp"
+#include "http/customers/access.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/text.hpp"
@@ -104,7 +101,7 @@ RouteTask<> stop_everything(Context& context, UserId user) {
       steady_clock::now() + milliseconds{context.options.auth.sign_out_delay_ms_max};
   co_await stop_activity(call, user);
   const bool has_peers = context.services.tell_of_guess != nullptr;
-  if (!has_peers || !all_nodes_read_release_0_4()) co_return {};
+  if (!has_peers) co_return {};
   const DurationMs left_ms = ceil<milliseconds>(sessions_end - steady_clock::now()).count();
   co_await pause_for(std::max<DurationMs>(left_ms, 0));
   co_return co_await stop_activity(call, user);
@@ -140,7 +137,6 @@ Reply set_blocked(bool blocked, Context& context, const Request& request, const 
 
 // POST /api/admin/accounts/:id/close {reason}  ->  200 | 400 | 401 | 404 | 409
 Reply close(Context& context, const Request& request, const Action& action) {
-  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().error());
   const UserId user{std::string{request.path_param("id")}};
   const auto account = co_await account_by_id(context, user);
   if (account.state.closed) co_return account_response(account.state);
@@ -243,15 +239,13 @@ Task<Seen<AuditEntry>> record_audit(Context& context, const Request& request, Au
 RouteTask<> refuse_unless_audited(Context& context, const Request& request, AuditAction action,
                                   std::string target) {
   const auto given = co_await moderation_routes::read_action(context, request);
-  if (action >= AuditAction::take_down_show && !all_nodes_read_release_0_4())
-    co_return std::unexpected{problem(awaits_upgrade().error())};
   co_await record_audit(context, request, action, std::move(target), given.reason);
   co_return {};
 }
 
 RouteTask<> audit_operator(Context& context, const Request& request, AuditAction action,
                            std::string target) {
-  if (!is_operator(context.options.auth, request) || !all_nodes_read_release_0_4()) co_return {};
+  if (!is_operator(context.options.auth, request)) co_return {};
   const auto given = moderation_routes::read_action(context, request);
   const std::string reason = given ? given->reason : "";
   co_await record_audit(context, request, action, std::move(target), reason);

@@ -1,11 +1,13 @@
-#include "http/docs/api_page_inputs.hpp"
-
+// The query parameters and body fields that docs/openapi.yaml gives each operation. The build
+// compiles them into the server, which refuses all others (http/core/known_input.hpp).
 #include <yaml-cpp/yaml.h>
 
 #include <format>
 #include <map>
 #include <ranges>
 #include <vector>
+
+#include "http/docs/api_page.hpp"
 
 namespace usher::http {
 namespace api_inputs {

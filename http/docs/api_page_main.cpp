@@ -5,7 +5,6 @@
 #include <iostream>
 
 #include "http/docs/api_page.hpp"
-#include "http/docs/api_page_inputs.hpp"
 #include "http/docs/openapi_yaml.hpp"
 
 int main(int argc, char** argv) {
@@ -15,8 +14,7 @@ int main(int argc, char** argv) {
   }
   const auto page = usher::http::api_page(usher::http::openapi_yaml);
   std::ofstream out{argv[1]};
-  out << "#include \"http/docs/api_inputs.hpp\"\n"
-      << "#include \"http/docs/openapi_yaml.hpp\"\n"
+  out << "#include \"http/docs/openapi_yaml.hpp\"\n"
       << "const std::string_view usher::http::api_page_html = R\"page(" << page.html << ")page\";\n"
       << "const std::string_view usher::http::api_page_policy = R\"page("
       << page.content_security_policy << ")page\";\n"

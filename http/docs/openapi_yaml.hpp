@@ -11,4 +11,7 @@ extern const std::string_view openapi_yaml;
 extern const std::string_view api_page_html;
 extern const std::string_view api_page_policy;
 
+// The names that each operation takes, generated from docs/openapi.yaml by write_api_page.
+extern const std::string_view api_inputs_json;
+
 }  // namespace usher::http

@@ -1,6 +1,7 @@
 // What the members of a subscription ask for: its events, what becomes of them, and dead letters.
 // /api/subscriptions/:id/*
 #include <algorithm>
+#include <format>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -16,7 +17,6 @@
 #include "http/events/delivery_view.hpp"
 #include "http/events/feed_view.hpp"
 #include "http/events/meant_subscription.hpp"
-#include "http/events/subscription_codes.hpp"
 #include "http/events/subscription_forms.hpp"
 #include "http/front/end_turn.hpp"
 #include "http/front/errors.hpp"
@@ -190,7 +190,7 @@ Reply say(Context& context, const Told& meant, Make make) {
   Complaints ended;
   for (const auto index : heard.state->refused)
     ended.push_back(complaint_of(code::lease_ended, phrase("The lease has ended"),
-                                 "leases[" + std::to_string(index) + "]"));
+                                 std::format("leases[{}]", index)));
   if (!ended.empty()) co_return error_response(409, std::move(ended));
   co_return ack_wait_response(heard.state->ack_wait_ms);
 }

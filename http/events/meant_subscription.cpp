@@ -8,7 +8,6 @@
 #include "http/core/inputs.hpp"
 #include "http/core/listing.hpp"
 #include "http/core/problem.hpp"
-#include "http/events/subscription_codes.hpp"
 #include "http/events/subscription_forms.hpp"
 #include "http/front/errors.hpp"
 

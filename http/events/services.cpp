@@ -5,10 +5,10 @@
 #include <utility>
 
 #include "base/hex.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/partial_node.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
-#include "http/events/subscription_codes.hpp"
 #include "http/front/base64.hpp"
 #include "http/front/bearer.hpp"
 #include "http/front/errors.hpp"

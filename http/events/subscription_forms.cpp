@@ -8,7 +8,6 @@
 #include "actors/market/domain/events/subject.hpp"
 #include "base/hex.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/events/subscription_codes.hpp"
 #include "http/front/fields.hpp"
 #include "http/front/public_event.hpp"
 

@@ -11,8 +11,8 @@
 #include "actors/market/domain/events/subscription.hpp"
 #include "actors/market/events/delivery/subscription_door.hpp"
 #include "actors/market/events/subscriptions/event_id.hpp"
+#include "http/core/error_codes.hpp"
 #include "http/core/validation.hpp"
-#include "http/events/subscription_codes.hpp"
 #include "http/front/json_body.hpp"
 
 namespace usher::http {

@@ -14,7 +14,6 @@
 #include "http/core/problem.hpp"
 #include "http/events/delivery_view.hpp"
 #include "http/events/meant_subscription.hpp"
-#include "http/events/subscription_codes.hpp"
 #include "http/events/subscription_forms.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/token_revocation.hpp"
 #include "base/hex.hpp"
 #include "http/core/inputs.hpp"
@@ -47,9 +46,6 @@ Reply post_token(Context& context, const Request& request) {
   if (!unknown.empty()) co_return problem(std::move(unknown));
   const auto body = co_await object_body(context, request);
   auto grant = co_await read_grant(body, context.market.now());
-  if (!all_nodes_read_scopes(grant.scopes))
-    co_return error_response(
-        409, phrase("Not all nodes support the scope cluster yet: upgrade them first"));
   const auto secret = co_await draw_secret(context, request, token_prefix);
   const TokenId id = id_of_token(secret);
   ServiceToken::Command command = ServiceToken::Issue{std::move(grant)};

@@ -9,7 +9,7 @@
 #include "http/front/json.hpp"
 #include "http/identity/shop_view.hpp"
 #include "http/shows/description_html.hpp"
-#include "http/shows/picture_problem.hpp"
+#include "http/shows/show_access.hpp"
 
 namespace usher::http {
 namespace shop_routes {

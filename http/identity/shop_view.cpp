@@ -1,6 +1,5 @@
 #include "http/identity/shop_view.hpp"
 
-#include "actors/market/core/codec.hpp"
 #include "actors/market/domain/colour.hpp"
 #include "base/json_writer.hpp"
 
@@ -25,8 +24,8 @@ std::string shop_json(const Brand& brand, const RouteOptions& options, const Sho
     for (const ShopIdentity::File& file : brand.identity.files)
       json.field(usher::name_of(file.part), file.id.hex());
     json.end_object().field("sendsMail", options.sends_mail());
-    json.field("guestCheckout", rules.guest_places_max > 0 && all_nodes_read_release_0_4());
-    if (options.gateway == "stripe_intents" && all_nodes_read_release_0_4())
+    json.field("guestCheckout", rules.guest_places_max > 0);
+    if (options.gateway == "stripe_intents")
       json.key("paymentMethods")
           .array(options.payment_methods,
                  [](JsonWriter& out, const std::string& each) { out.value(each); });

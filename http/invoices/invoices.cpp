@@ -11,13 +11,12 @@
 #include "http/core/paging.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/reader.hpp"
-#include "http/core/sellers.hpp"
 #include "http/front/json.hpp"
 #include "http/invoices/invoice_view.hpp"
 #include "http/invoices/period.hpp"
 #include "http/sales/order_additions.hpp"
-#include "http/sales/order_additions_view.hpp"
 #include "http/sales/payment_access.hpp"
+#include "http/sales/sale_view.hpp"
 
 namespace usher::http {
 namespace invoice_routes {

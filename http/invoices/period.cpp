@@ -5,9 +5,9 @@
 #include "actors/market/invoices/seller_zone.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/inputs.hpp"
 #include "http/core/listing.hpp"
 #include "http/core/problem.hpp"
-#include "http/core/sellers.hpp"
 
 namespace usher::http {
 namespace report_period {

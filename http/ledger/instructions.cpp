@@ -1,7 +1,6 @@
 // What the operator decides about money: instructions for an order or a show, and a payout run.
 #include <array>
 
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/books.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/payouts.hpp"
@@ -14,7 +13,6 @@
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
 #include "http/sales/payment_access.hpp"
-#include "http/sales/seller_account.hpp"
 
 namespace usher::http {
 namespace instruction_routes {

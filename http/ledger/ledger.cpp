@@ -1,5 +1,6 @@
 // For the operator: the ledger's balances, lists and entries. /api/admin/ledger
 #include <charconv>
+#include <format>
 #include <utility>
 
 #include "actors/market/ledger/ledger_service.hpp"
@@ -48,9 +49,7 @@ struct EntryPlace {
   ShardNumber shard = 0;
   Offset from = 0;
 
-  [[nodiscard]] std::string text() const {
-    return std::to_string(shard) + '-' + std::to_string(from);
-  }
+  [[nodiscard]] std::string text() const { return std::format("{}-{}", shard, from); }
 };
 
 std::optional<EntryPlace> parse_entry_place(const std::string& text) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/payment_service.hpp"
@@ -46,7 +45,7 @@ Task<LedgerOverview> read_overview(Invocation call, bool was_restored, std::stri
   }
 
   const std::optional<UserId> whole_shop;
-  if (zone.empty() || !all_nodes_read_release_0_5()) {
+  if (zone.empty()) {
     overview.months = co_await ledger.months_of(whole_shop);
   } else {
     overview.months = co_await ledger.local_months_of(whole_shop, zone);

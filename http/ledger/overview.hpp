@@ -20,7 +20,7 @@ Task<bool> visit_money_list(Invocation call, MoneyList list,
                             std::function<bool(const Order::State&)> visit,
                             std::size_t orders_max = surveyed_orders_max);
 
-// Without a zone, and below cluster version 14, its months are in UTC.
+// Without a zone, its months are in UTC.
 Task<LedgerOverview> read_overview(Invocation call, bool was_restored, std::string zone = {});
 
 }  // namespace usher::http

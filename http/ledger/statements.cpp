@@ -1,9 +1,7 @@
 // A payee's balance and statements, for the payee and the operator.
-#include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
-#include "http/core/sellers.hpp"
 #include "http/front/json.hpp"
 #include "http/invoices/period.hpp"
 #include "http/ledger/statement_view.hpp"
@@ -25,10 +23,6 @@ Reply get_balance(Context& context, const Request&, const UserId& seller) {
 }
 
 Reply statements_of(Context& context, const Request& request, UserId payee) {
-  if (!all_nodes_read_release_0_5() && !request.query_param("timeZone")) {  // they know only UTC
-    const auto in_utc = co_await context.market.ledger.months_of(payee);
-    co_return private_json(200, statements_json(in_utc, "UTC", context.options.currency()));
-  }
   const auto zone = co_await time_zone_for(context, request, payee);
   const auto months = co_await context.market.ledger.local_months_of(payee, zone);
   co_return private_json(200, statements_json(months, zone, context.options.currency()));

@@ -10,7 +10,6 @@
 #include "http/core/problem.hpp"
 #include "http/core/sessions.hpp"
 #include "http/front/json.hpp"
-#include "http/organisations/organisation_view.hpp"
 
 namespace usher::http {
 

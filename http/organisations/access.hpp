@@ -1,11 +1,17 @@
 // What the routes of organisations share. They need a session, and refuse API keys.
 #pragma once
 
+#include <cstddef>
 #include <string>
+#include <string_view>
 
+#include "actors/market/domain/organisations/organisation.hpp"
+#include "actors/market/domain/permission.hpp"
 #include "actors/market/organisations/founding.hpp"
+#include "base/json_writer.hpp"
 #include "http/core/context.hpp"
-#include "http/organisations/organisation_request.hpp"
+#include "http/core/route.hpp"
+#include "http/core/validation.hpp"
 
 namespace usher::http {
 
@@ -27,6 +33,23 @@ RouteTask<Seen<Organisation>> changed_organisation(Context& context, Organisatio
 // The page's path that accepts the invitation. Browsers do not send its fragment.
 [[nodiscard]] std::string invitation_path(const Context& context, const UserId& seller,
                                           const InvitationId& id);
+
+inline constexpr std::size_t organisation_name_length_max = 200;  // characters; also a key's label
+
+// One line of text, trimmed and in normal form.
+[[nodiscard]] Validated<std::string> read_name(const JsonValue& body, const std::string& field);
+[[nodiscard]] Validated<MemberRole> read_role(const JsonValue& body);
+
+// Organisations as JSON. Each function leaves its object open, so that a route can add fields.
+JsonWriter& begin_organisation(JsonWriter& json, const Organisation::State& organisation);
+JsonWriter& begin_member(JsonWriter& json, const Organisation::Member& member);
+JsonWriter& begin_invitation(JsonWriter& json, const Organisation::Invitation& invitation);
+JsonWriter& begin_api_key(JsonWriter& json, const Organisation::ApiKey& key);
+
+// What surrounds the writes of an organisation's members: a recent sign-in for those that grant
+// access or concern payouts, a mail to the owners, and the organisation's log.
+// The same route, if it is none of those writes.
+[[nodiscard]] Route with_oversight(std::string_view method, std::string_view pattern, Route route);
 
 void add_member_routes(Routes& routes);
 void add_approval_routes(Routes& routes);

@@ -1,7 +1,5 @@
 // For the operator: listing, approving and blocking organisations. /api/admin/organisations
 
-#include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/customers/recovery.hpp"
 #include "http/accounts/access.hpp"
@@ -12,7 +10,6 @@
 #include "http/core/problem.hpp"
 #include "http/front/json.hpp"
 #include "http/organisations/access.hpp"
-#include "http/organisations/organisation_view.hpp"
 
 namespace usher::http {
 namespace approval_routes {
@@ -98,7 +95,6 @@ Reply give_back(Context& context, const Request& request, const JsonValue& body)
   if (found.state->is_personal && account->state.user != seller)
     co_return error_response(400, code::invalid_organisation,
                              phrase("A user's own organisation cannot go to another account"));
-  if (!all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().error());
   co_await refuse_unless_audited(context, request, AuditAction::give_back_organisation,
                                  seller.text);
   const auto given = co_await give_back_organisation(context.call_by(Principal::the_operator()),

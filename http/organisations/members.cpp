@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "actors/market/accounts/sealed_tokens.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/organisations/oversight.hpp"
 #include "http/accounts/access.hpp"
@@ -15,7 +14,6 @@
 #include "http/front/json.hpp"
 #include "http/front/text.hpp"
 #include "http/organisations/access.hpp"
-#include "http/organisations/organisation_view.hpp"
 
 namespace usher::http {
 namespace member_routes {
@@ -128,10 +126,8 @@ Reply accept_invitation(Context& context, const Request&, const InvitationLink& 
   const UserId& user = account.state.user;
   const TimeMs began = context.market.now();
   Organisation::Join join{user, InvitationId::parse(link.invitation).value()};
-  if (all_nodes_read_release_0_5()) {
-    if (context.options.sends_mail() && !account.state.confirmed) co_return address_is_unproved();
-    join.address = account.state.email;
-  }
+  if (context.options.sends_mail() && !account.state.confirmed) co_return address_is_unproved();
+  join.address = account.state.email;
   const Organisation::Command command = std::move(join);
   const auto joined =
       co_await attempt(change_organisation(context.call_by(user), link.seller, command));

@@ -1,8 +1,8 @@
-#include "http/organisations/organisation_request.hpp"
-
+// The fields of requests about organisations.
 #include "base/text.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/front/text.hpp"
+#include "http/organisations/access.hpp"
 
 namespace usher::http {
 

@@ -1,6 +1,6 @@
-#include "http/organisations/organisation_view.hpp"
-
+// Organisations as JSON. Each function leaves its object open, so that a route can add fields.
 #include "http/front/json.hpp"
+#include "http/organisations/access.hpp"
 
 namespace usher::http {
 

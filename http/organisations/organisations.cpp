@@ -10,7 +10,6 @@
 #include "http/core/repeats.hpp"
 #include "http/front/json.hpp"
 #include "http/organisations/access.hpp"
-#include "http/organisations/organisation_view.hpp"
 
 namespace usher::http {
 namespace organisation_routes {

@@ -1,4 +1,6 @@
-#include "http/organisations/oversight.hpp"
+// What surrounds the writes of an organisation's members: a recent sign-in for those that grant
+// access or concern payouts, a mail to the owners, and the organisation's log.
+#include "actors/market/organisations/oversight.hpp"
 
 #include <algorithm>
 #include <array>
@@ -10,7 +12,6 @@
 #include "actors/market/audience/order_search.hpp"
 #include "actors/market/codes/voucher_service.hpp"
 #include "actors/market/organisations/membership.hpp"
-#include "actors/market/organisations/oversight.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/shows/productions/production_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
@@ -20,7 +21,6 @@
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
-#include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
 #include "http/front/bearer.hpp"
 #include "http/front/errors.hpp"

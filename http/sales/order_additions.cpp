@@ -1,6 +1,7 @@
 #include "http/sales/order_additions.hpp"
 
 #include <algorithm>
+#include <format>
 #include <set>
 #include <utility>
 
@@ -52,7 +53,7 @@ std::vector<GivenAnswer> answers_in(FormReader& form) {
     add_answers(form, *own, "answers", std::nullopt, answers);
   const auto tickets = form.objects({"ticketAnswers", phrase("The answers")}, Order::tickets_max);
   for (std::size_t i = 0; i < tickets.size(); ++i)
-    add_answers(form, tickets[i], "ticketAnswers[" + std::to_string(i) + ']', i, answers);
+    add_answers(form, tickets[i], std::format("ticketAnswers[{}]", i), i, answers);
   return answers;
 }
 
@@ -61,7 +62,7 @@ std::vector<WantedExtra> extras_in(FormReader& form, const ValidationLimits& lim
   std::vector<WantedExtra> extras;
   const auto nodes = form.objects({"extras", phrase("Extras")}, Show::extras_max);
   for (std::size_t i = 0; i < nodes.size(); ++i) {
-    FormReader part = form.part(nodes[i], "extras[" + std::to_string(i) + ']');
+    FormReader part = form.part(nodes[i], std::format("extras[{}]", i));
     WantedExtra extra{read_label(nodes[i].text_of("name")).value_or("")};
     if (extra.name.empty()) part.complain({"name", phrase("The name")}, phrase("is required"));
     if (const auto node = nodes[i].find("quantity"))

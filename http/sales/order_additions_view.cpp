@@ -1,5 +1,4 @@
-#include "http/sales/order_additions_view.hpp"
-
+// What an order has besides its tickets, as JSON: extras, answers, and how to pay it later.
 #include <map>
 
 #include "actors/market/domain/sales/position.hpp"

@@ -1,6 +1,7 @@
 #include "http/sales/order_request.hpp"
 
 #include <algorithm>
+#include <format>
 
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "http/core/error_codes.hpp"
@@ -111,8 +112,8 @@ std::vector<std::string> order_fingerprint(const OrderRequest& wanted) {
   }
   if (!wanted.code.empty()) parts.push_back(wanted.code);
   for (const WantedExtra& extra : wanted.additions.extras)
-    parts.push_back(std::to_string(extra.quantity) + " of " +
-                    std::to_string(extra.amount.value_or(Money{}).minor) + ' ' + extra.name);
+    parts.push_back(std::format("{} of {} {}", extra.quantity, extra.amount.value_or(Money{}).minor,
+                                extra.name));
   if (const auto& later = wanted.additions.pay_later)
     parts.emplace_back(later->wants_invoice ? "later, by invoice" : "later");
   if (const auto& terms = wanted.additions.basket_terms) {

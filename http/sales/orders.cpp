@@ -1,11 +1,12 @@
 // Reservations and purchases of the signed-in user: /api/orders.
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/parts.hpp"
-#include "http/baskets/exchange.hpp"
+#include "http/baskets/access.hpp"
 #include "http/core/conditional.hpp"
 #include "http/core/context.hpp"
 #include "http/core/error_codes.hpp"
@@ -98,7 +99,7 @@ Reply post_order(Context& context, const Request& request, const JsonValue& body
     co_await add_exchange(context, body, session.user, checkout);
   checkout.once =
       scoped_to(checkout.wanted.show_id().slot(), key,
-                once_of(key, request, session.user.text, "POST /api/orders",
+                once_of(key, session.user.text, "POST /api/orders",
                         order_fingerprint(context, checkout.wanted), context.deadline()));
   checkout.wants_whole_order = !body.find("ticketId");  // the answer must have `tickets`
   const auto placed = co_await place_as(context, request, body, session.user, std::move(checkout));
@@ -137,8 +138,7 @@ Reply get_order_history(Context& context, const Request& request, const Session&
   };
   auto response =
       json_response(200, json_of([&](JsonWriter& json) { json.array(entries, write_one); }));
-  response.header("ETag",
-                  "W/\"" + std::to_string(page.after) + '+' + std::to_string(entries.size()) + '"');
+  response.header("ETag", std::format("W/\"{}+{}\"", page.after, entries.size()));
   response.header("Cache-Control", never_stored);
   if (entries.size() == page.limit)
     response.header("Link",

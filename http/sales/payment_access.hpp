@@ -29,4 +29,10 @@ Reply render_sale(Context& context, OrderId id, Seen<Order> order, SaleViewer vi
 // The sale in the path as it is now. It answers repeated writes.
 Reply replay_sale(Context& context, const Request& request);
 
+// The answer to a request about payouts in a shop that makes none.
+[[nodiscard]] Response without_connect();
+
+// With payouts on: 400 or 503 unless the seller can be paid.
+RouteTask<> refuse_unready_seller(Context& context, UserId seller);
+
 }  // namespace usher::http

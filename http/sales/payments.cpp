@@ -48,7 +48,7 @@ Reply post_payment(Context& context, const Request& request, const JsonValue& bo
   const auto terms = co_await terms_in(context, body);
 
   const auto once = scoped_to(payment.order.slot(), key,
-                              once_of(key, request, session.user.text, "POST /api/payments",
+                              once_of(key, session.user.text, "POST /api/payments",
                                       {payment.order.hex(), payment.token}, context.deadline()));
   PaymentAttempt charge{payment.order,
                         market.ids.new_payment_id(payment.order.slot()),

@@ -5,10 +5,10 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/sales/checkout.hpp"
+#include "base/byte_order_mark.hpp"
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
 #include "http/accounts/access.hpp"
-#include "http/accounts/links.hpp"
 #include "http/codes/typed_code.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/problem.hpp"
@@ -17,7 +17,7 @@
 #include "http/core/standing.hpp"
 #include "http/front/bearer.hpp"
 #include "http/sales/order_request.hpp"
-#include "http/shows/waiting_room.hpp"
+#include "http/shows/show_access.hpp"
 
 namespace usher::http {
 
@@ -37,7 +37,7 @@ GuestDetails guest_details(const Context& context, const Request& request, const
   constexpr std::size_t visitor_hash_bytes = 6;  // it is stored for good
   const std::string& key = context.options.auth.key;
   const auto visitor = read_signed_id(key, TokenKind::visitor, bearer_token(request).value_or(""));
-  const std::string hash = hmac_of(key_for_signing(key), show.hex() + visitor.value().id.hex());
+  const std::string hash = hmac_of(without_bom(key), show.hex() + visitor.value().id.hex());
   return {contact,
           {language_of(request).tag(), {}},
           {"guest-" + to_hex(hash.substr(0, visitor_hash_bytes))}};

@@ -5,7 +5,7 @@
 
 #include "actors/market/domain/price_text.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/core/reason.hpp"
+#include "http/core/validation.hpp"
 
 namespace usher::http {
 namespace {

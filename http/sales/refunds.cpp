@@ -2,8 +2,6 @@
 #include <algorithm>
 
 #include "actors/market/admission/give_back.hpp"
-#include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/books.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/show_summary.hpp"
@@ -21,14 +19,13 @@
 namespace usher::http {
 namespace {
 
-MadeOnce refund_once(const Context& context, const Request& request,
-                     const std::optional<std::string>& key, const OrderId& order,
-                     const RefundRequest& refund) {
+MadeOnce refund_once(const Context& context, const std::optional<std::string>& key,
+                     const OrderId& order, const RefundRequest& refund) {
   Parts parts{order.hex(), refund.relist ? "relist" : "void"};
   for (const TicketId& ticket : refund.tickets) parts.push_back(ticket.hex());
   if (refund.amount) parts.push_back("amount " + std::to_string(refund.amount->minor));
   const std::string user = refund.seller ? "seller " + refund.seller->text : "operator";
-  return once_of(key, request, user, "POST /api/orders/:id/refunds", parts, context.deadline());
+  return once_of(key, user, "POST /api/orders/:id/refunds", parts, context.deadline());
 }
 
 Response refund_response(const Context& context, const Order::State& order, const RefundId& id) {
@@ -83,14 +80,11 @@ Reply post_refund(Context& context, const Request& request, const Refunder& sale
   auto refund = co_await read_refund_request(body, /*relists_by_default=*/sale.is_for_show,
                                              context.options.validation);
   if (refund.amount && sale.is_holder) co_return not_authorized();
-  if (refund.amount && !all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().error());
-  if (refund.amount && !refund.tickets.empty() && !all_nodes_read_release_0_5())
-    co_return problem(awaits_upgrade().error());
   refund.seller = sale.acts_for;
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
   const auto claim =
-      co_await usher::claim(context.market, refund_once(context, request, key, sale.order, refund),
+      co_await usher::claim(context.market, refund_once(context, key, sale.order, refund),
                             context.market.ids.new_payment_id(sale.order.slot()).bytes());
   refund.id = RefundId{claim.id};
   if (!claim.is_repeat)
@@ -111,7 +105,6 @@ Reply change_tickets(decltype(&read_void_request) read, Context& context, const 
   co_await authorise(context.call_by(sale.caller), needed, sale.seller);
   const auto body = co_await strict_body(context, request);
   auto wanted = co_await read(body);
-  if (!all_nodes_read_release_0_4()) co_return problem(awaits_upgrade().error());
   wanted.id = RefundId{context.market.ids.new_payment_id(sale.id.slot()).bytes()};
   if (!sale.caller.is_operator) wanted.seller = sale.seller;
   const auto action = wanted.only_relists ? AuditAction::relist : AuditAction::void_tickets;

@@ -11,7 +11,6 @@
 #include "http/baskets/basket_view.hpp"
 #include "http/core/json_views.hpp"
 #include "http/invoices/invoice_view.hpp"
-#include "http/sales/order_additions_view.hpp"
 #include "http/shows/occasion_view.hpp"
 
 namespace usher::http {
@@ -394,14 +393,6 @@ void write_ordered_tickets(JsonWriter& json, const Order::State& order, const Cu
   write_price_parts(json, order, currency);
   if (order.show->is_offer) json.field("offer", true);
   if (order.is_called_off) json.field("showCancelled", true);
-}
-
-void SellerTotals::add(const Order::State& order) {
-  const Order::Payment* payment = order.captured_payment();
-  if (!payment || payment->counter()) return;
-  Sum& sum = payment->is_test() ? test : live;
-  ++sum.count;
-  add_amounts(sum.amounts, order.amounts());
 }
 
 void SellerTotals::add(const MonthTotals& month) {

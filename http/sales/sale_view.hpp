@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -56,11 +57,22 @@ struct SellerTotals {
   };
   Sum live, test;
 
-  void add(const Order::State& order);
   void add(const MonthTotals& month);
 };
 // The fields count, sales, fees, refunds, disputes, owed and net.
 void write_sum_fields(JsonWriter& json, const SellerTotals::Sum& sum, const Currency& currency);
 [[nodiscard]] std::string totals_json(const SellerTotals& totals, const Currency& currency);
+
+// What an order has besides its tickets, as JSON: extras, answers, and how to pay it later.
+void write_bank_account(JsonWriter& json, const BankAccount& bank);
+
+// Each of these writes fields, and only those that apply.
+void write_pay_later(JsonWriter& json, const OrderId& id, const Order::State& order,
+                     const Currency& currency);
+void write_answers(JsonWriter& json, const Order::State& order);
+// For the door: the answers without consents, and the extras that were not taken back. With a
+// position, only the answers for that ticket and for the whole order.
+void write_door_notes(JsonWriter& json, const Order::State& order,
+                      std::optional<std::size_t> position);
 
 }  // namespace usher::http

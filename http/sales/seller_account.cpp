@@ -1,5 +1,4 @@
-#include "http/sales/seller_account.hpp"
-
+// A seller's payout account: /api/seller/account, .../onboarding and .../dashboard.
 #include <algorithm>
 #include <optional>
 #include <utility>
@@ -12,7 +11,6 @@
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
-#include "http/core/sellers.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"

@@ -2,11 +2,9 @@
 #include <utility>
 
 #include "actors/market/admission/own_answers.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
-#include "http/core/sellers.hpp"
 #include "http/front/json.hpp"
 #include "http/sales/payment_access.hpp"
 #include "http/shows/occasions.hpp"
@@ -30,32 +28,11 @@ Reply list_seller_sales(Context& context, const Request& request, const UserId& 
   }
 }
 
-RouteTask<SellerTotals> running_totals_of(Context& context, UserId seller) {
+// GET /api/seller/totals  ->  200 | 401 | 503
+Reply get_seller_totals(Context& context, const Request&, const UserId& seller) {
   const auto months = co_await context.market.ledger.months_of(seller);
   SellerTotals totals;
   for (const MonthTotals& month : months) totals.add(month);
-  co_return totals;
-}
-
-// For a cluster whose older nodes keep no running totals. It reads a page at a time, so other
-// clients get their turns with the readers.
-RouteTask<SellerTotals> summed_totals_of(Context& context, UserId seller, std::string client) {
-  SellerTotals totals;
-  PageRequest wanted{context.options.pages.rows_max, std::nullopt, std::move(client)};
-  do {
-    const auto page = co_await context.market.payments.sales_of(seller, wanted);
-    for (const OrderRow& row : page.rows) totals.add(row.state);
-    wanted.after = page.next;
-  } while (wanted.after);
-  co_return totals;
-}
-
-// GET /api/seller/totals  ->  200 | 401 | 503
-Reply get_seller_totals(Context& context, const Request& request, const UserId& seller) {
-  auto reading = all_nodes_read_release_0_4()
-                     ? running_totals_of(context, seller)
-                     : summed_totals_of(context, seller, client_key(request.client));
-  const auto totals = co_await std::move(reading);
   co_return private_json(200, totals_json(totals, context.options.currency()));
 }
 

@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "http/core/auth.hpp"
@@ -142,9 +141,7 @@ std::expected<Settlement, Complaints> read_settlement(const PaymentId& payment,
     complaints.push_back(complaint_of(code::invalid_settlement,
                                       phrase("DespiteDispute must be true or false"),
                                       "despiteDispute"));
-  // Earlier nodes do not know the field, and accept the verdict without it.
-  if (despite && despite->text == "true" && all_nodes_read_release_0_4())
-    settlement.command.despite_dispute = true;
+  if (despite && despite->text == "true") settlement.command.despite_dispute = true;
   if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return settlement;
 }

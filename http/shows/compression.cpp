@@ -1,7 +1,8 @@
-#include "http/shows/compression.hpp"
-
+// Compresses a large answer that is made once and sent to many.
 #define ZLIB_CONST
 #include <zlib.h>
+
+#include "http/shows/seat_view.hpp"
 
 namespace usher::http {
 

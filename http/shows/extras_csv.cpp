@@ -1,5 +1,4 @@
-#include "http/shows/extras_csv.hpp"
-
+// The extras and donations of a show's paid orders as CSV, in the form of sales_csv.hpp.
 #include "actors/market/domain/sales/order_number.hpp"
 #include "base/byte_order_mark.hpp"
 #include "http/shows/sales_csv.hpp"

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <format>
 #include <iterator>
 #include <utility>
 
@@ -18,9 +19,7 @@ using Field = FormReader::Field;
 
 constexpr DurationMs minute_ms = 60'000, day_ms = 86'400'000;
 
-std::string nth(const char* list, std::size_t index) {
-  return list + ('[' + std::to_string(index) + ']');
-}
+std::string nth(const char* list, std::size_t index) { return std::format("{}[{}]", list, index); }
 
 std::string label_in(FormReader& part, const Field& field) {
   const auto label = read_label(part.body().text_of(field.name));

@@ -9,7 +9,6 @@
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
-#include "http/core/sellers.hpp"
 #include "http/front/json.hpp"
 #include "http/invoices/period.hpp"
 #include "http/sales/sale_view.hpp"

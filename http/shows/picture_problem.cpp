@@ -1,7 +1,7 @@
-#include "http/shows/picture_problem.hpp"
-
+// The answer to a picture that cannot be used.
 #include "http/core/error_codes.hpp"
 #include "http/front/errors.hpp"
+#include "http/shows/show_access.hpp"
 
 namespace usher::http {
 

@@ -8,7 +8,6 @@
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
 #include "http/shows/imports/picture_import.hpp"
-#include "http/shows/picture_problem.hpp"
 #include "http/shows/show_access.hpp"
 
 namespace usher::http {

@@ -1,5 +1,6 @@
 // Productions: create, read, list, edit, add dates, and publish, stop or cancel all dates.
 #include <algorithm>
+#include <format>
 #include <map>
 #include <utility>
 
@@ -12,7 +13,6 @@
 #include "http/core/paging.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
-#include "http/core/sellers.hpp"
 #include "http/core/sessions.hpp"
 #include "http/front/json.hpp"
 #include "http/invoices/period.hpp"
@@ -183,7 +183,7 @@ Validated<std::vector<Production::Date>> without_known(std::vector<Production::D
     if (std::ranges::any_of(known, clashes))
       return std::unexpected{Complaints{
           complaint_of(code::invalid_show, phrase("The production has date {0} already", i + 1),
-                       "dates[" + std::to_string(i) + ']')}};
+                       std::format("dates[{}]", i))}};
     added.push_back(wanted[i]);
   }
   return added;

@@ -103,4 +103,10 @@ class SalesCsv {
   std::vector<Question> questions_;  // the show's, and then removed ones that have answers
 };
 
+// The extras and donations of a show's paid orders, in the same form.
+[[nodiscard]] std::string extras_csv_header(char separator);
+// One line for each unit.
+void append_extras(std::string& csv, const OrderId& id, const Order::State& order,
+                   const std::string& zone, const Currency& currency, char separator);
+
 }  // namespace usher::http

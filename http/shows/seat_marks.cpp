@@ -1,6 +1,7 @@
 // Held seats, and wheelchair, companion and unsold places, of a show or of all dates of a
 // production.
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "http/core/error_codes.hpp"
@@ -35,7 +36,7 @@ Validated<Show::MarkSeats> read_marking(Marking marking, const JsonValue& body,
     const auto seat = ticket ? place_of(show.id, *ticket) : std::nullopt;
     if (!seat || *seat >= show.state->plan.places())
       return refused(phrase("{0} is not a seat of this seating plan", quoted_cell(node.text)),
-                     "ticketIds[" + std::to_string(command.seats.size()) + ']');
+                     std::format("ticketIds[{}]", command.seats.size()));
     command.seats.push_back(*seat);
   }
   if (marking != Marking::kind) {
@@ -76,7 +77,7 @@ RouteTask<> refuse_taken(const PlanOwner& owner, Context& context, FoundShow sho
       co_return std::unexpected{
           field_error(code::ticket_reserved,
                       phrase("The seat {0} is taken", ticket_at(show.id, seats[i]).hex()),
-                      "ticketIds[" + std::to_string(i) + ']')};
+                      std::format("ticketIds[{}]", i))};
   co_return {};
 }
 

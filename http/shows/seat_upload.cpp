@@ -1,7 +1,5 @@
 // PUT /api/{shows,productions}/:id/seats: parses the file on a worker, then stores the plan piece
 // by piece.
-#include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/shows/productions/redrawing.hpp"
 #include "base/text.hpp"
 #include "http/core/error_codes.hpp"
@@ -113,7 +111,6 @@ struct SeatUpload {
       return;
     }
     seats->plan.places.clear();
-    if (!all_nodes_read_release_0_5()) seats->plan.areas.clear();
     result = rules.allows_unpriced ? preview_of(*seats) : encode_plan(seats->plan);
     Parts parts{result};
     if (!marks.empty())
@@ -233,7 +230,6 @@ Reply put_seats(PlanOwner owner, Context& context, const Request& request) {
   if (query.is_drawn && !upload->is_json)
     co_return error_response(415, code::unsupported_media_type,
                              phrase("Send a drawn hall as application/json"));
-  if (query.is_drawn && !all_nodes_read_release_0_5()) co_return problem(awaits_upgrade().error());
   if (const auto tag = request.query_param("replaces");
       tag && *tag != (show.state->plan.seats() > 0 ? hex_hash(plan_identity(*show.state)) : ""))
     co_return plan_has_changed();

@@ -49,4 +49,8 @@ class AvailabilityUpdates {
   std::vector<Moment> moments_;  // newest first
 };
 
+// Compresses a large answer that is made once and sent to many.
+// For `Content-Encoding: gzip`. Empty if it fails. It is slow, so call it on a worker.
+[[nodiscard]] std::string gzipped(std::string_view text);
+
 }  // namespace usher::http

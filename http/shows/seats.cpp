@@ -11,7 +11,6 @@
 #include "http/core/listing.hpp"
 #include "http/front/accept.hpp"
 #include "http/front/json.hpp"
-#include "http/shows/compression.hpp"
 #include "http/shows/seat_view.hpp"
 #include "http/shows/show_access.hpp"
 

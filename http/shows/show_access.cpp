@@ -13,7 +13,7 @@
 #include "http/core/standing.hpp"
 #include "http/front/json.hpp"
 #include "http/page/page_head.hpp"
-#include "http/sales/seller_account.hpp"
+#include "http/sales/payment_access.hpp"
 
 namespace usher::http {
 

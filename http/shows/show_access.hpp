@@ -6,10 +6,13 @@
 #include <memory>
 #include <string>
 
+#include "actors/market/domain/ids.hpp"
 #include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "actors/market/shows/plan_transfer.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "http/core/context.hpp"
+#include "http/front/message.hpp"
+#include "http/shows/imports/picture_import.hpp"
 #include "http/shows/show_view.hpp"
 
 namespace usher::http {
@@ -97,6 +100,13 @@ RouteTask<std::string> first_posters_json(Context& context, const Request& reque
 RouteTask<std::string> sitemap_of(Context& context, const Request& request);
 
 [[nodiscard]] Response plan_has_changed();  // 412
+
+// Where a request carries its place in a show's waiting room.
+// From the header, or else from the cookie. Empty if there is none.
+[[nodiscard]] std::string queue_token(const Request& request, const ShowId& show);
+
+// The answer to a picture that cannot be used.
+[[nodiscard]] Response picture_problem(PictureFault fault);
 
 void add_show_list_routes(Routes& routes);
 void add_show_seat_routes(Routes& routes);

@@ -1,6 +1,7 @@
 #include "http/shows/show_form.hpp"
 
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "actors/market/domain/shows/production.hpp"
@@ -240,7 +241,7 @@ class ShowFormReader : FormReader {
       if (name == "price") subject = phrase("The price");
       if (name == "capacity") subject = phrase("The capacity");
 
-      return Field{"categories[" + std::to_string(index) + "]." + name,
+      return Field{std::format("categories[{}].{}", index, name),
                    phrase("{0} of category {1}", subject, index + 1)};
     };
     const auto name = read_label(node.text_of("name"));
@@ -264,7 +265,7 @@ class ShowFormReader : FormReader {
         shares.value_or(""), is_hidden ? std::optional{true} : std::nullopt};
     if (old) read.window = before[*old].window;
     if (old) read.entry = before[*old].entry;
-    FormReader rules = part(node, "categories[" + std::to_string(index) + ']');
+    FormReader rules = part(node, std::format("categories[{}]", index));
     read_sale_window(rules, zone_, read);
     read_entry_rule(rules, read);
     return read;
@@ -373,7 +374,7 @@ Validated<std::vector<TimeMs>> read_dates(const JsonValue& body, const Show::Det
     else
       complaints.push_back(complaint_of(code::invalid_show,
                                         phrase("Date {0} {1}", i + 1, start.error()),
-                                        "dates[" + std::to_string(i) + ']'));
+                                        std::format("dates[{}]", i)));
   }
   if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return dates;

@@ -10,7 +10,6 @@
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/partial_lists.hpp"
-#include "http/core/sellers.hpp"
 #include "http/front/json.hpp"
 #include "http/front/text.hpp"
 #include "http/page/page_head.hpp"

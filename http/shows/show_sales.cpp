@@ -1,12 +1,10 @@
 // What a show has sold, for its seller.
 #include "actors/market/audience/order_search.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "http/core/downloads.hpp"
 #include "http/core/inputs.hpp"
 #include "http/front/json.hpp"
-#include "http/shows/extras_csv.hpp"
 #include "http/shows/sales_csv.hpp"
 #include "http/shows/show_access.hpp"
 
@@ -39,15 +37,12 @@ RouteTask<> learn_paid_orders(Context& context, ShowId show, PageRequest wanted,
   co_return {};
 }
 
-// Without the list of paid orders, only the orders of resold tickets are read, one at a time.
 RouteTask<> write_sales(Context& context, ShowId show, PageRequest wanted, SalesCsv& csv) {
-  const bool has_list = all_nodes_read_release_0_4();
-  if (has_list) co_await learn_paid_orders(context, show, wanted, csv);
+  co_await learn_paid_orders(context, show, wanted, csv);
   do {
     const auto page = co_await context.market.shows.tickets_of(show, wanted);
     for (const TicketRow& ticket : page.rows) {
-      std::vector<OrderId> unknown;
-      if (has_list || !ticket.state.resales.empty()) unknown = csv.unknown_orders(ticket.state);
+      const std::vector<OrderId> unknown = csv.unknown_orders(ticket.state);
       for (const OrderId& id : unknown) {
         const auto order = co_await context.market.orders.get(id, context.deadline());
         csv.learn(id, *order.state);

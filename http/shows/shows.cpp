@@ -1,6 +1,5 @@
 // One show: create, copy, read, edit, publish, stop, cancel and take down.
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/shows/calendar.hpp"
 #include "actors/market/shows/show_control.hpp"
 #include "actors/market/tickets/hidden_listings.hpp"
@@ -12,7 +11,6 @@
 #include "http/core/problem.hpp"
 #include "http/core/reader.hpp"
 #include "http/core/repeats.hpp"
-#include "http/core/sellers.hpp"
 #include "http/invoices/period.hpp"
 #include "http/shows/description_html.hpp"
 #include "http/shows/show_access.hpp"
@@ -49,12 +47,9 @@ Reply post_show(Context& context, const Request& request, const JsonValue& body,
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
   Show::Command create = Show::Create{seller, form.details, form.categories};
-  // Its encoding would lack fields, and the key would then not match after the upgrade.
-  if (!all_nodes_read(create)) co_return problem(awaits_upgrade().error());
   co_await refuse_tax_without_invoices(context, seller, form.details);
   const Parts parts(1, encode_command(create));
-  const auto once =
-      once_of(key, request, seller.text, "POST /api/shows", parts, context.deadline());
+  const auto once = once_of(key, seller.text, "POST /api/shows", parts, context.deadline());
   const auto claim =
       co_await usher::claim(context.market, once, context.market.ids.new_ticket_id().bytes());
   const ShowId id = aligned_show_id(claim.id);

@@ -8,7 +8,6 @@
 #include "http/sales/order_request.hpp"
 #include "http/sales/payment_access.hpp"
 #include "http/shows/show_access.hpp"
-#include "http/shows/waiting_room.hpp"
 
 namespace usher::http {
 namespace {

@@ -1,5 +1,5 @@
-#include "http/shows/waiting_room.hpp"
-
+// Where a request carries its place in a show's waiting room.
+#include <format>
 #include <utility>
 
 #include "actors/market/sales/checkout.hpp"
@@ -11,6 +11,7 @@
 #include "http/core/standing.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
+#include "http/shows/show_access.hpp"
 
 namespace usher::http {
 namespace room_routes {
@@ -40,9 +41,10 @@ Response place_response(const Context& context, const ShowId& id, const RoomVisi
   });
   auto response = private_json(200, std::move(text));
   const DurationMs age_s = token.empty() ? 0 : WaitingRoom::place_kept_ms / 1'000;
-  response.header("Set-Cookie", cookie_of(id) + "=" + token + "; path=/api; max-age=" +
-                                    std::to_string(age_s) + "; httponly; samesite=lax" +
-                                    (context.options.auth.cookie_secure ? "; secure" : ""));
+  response.header(
+      "Set-Cookie",
+      std::format("{}={}; path=/api; max-age={}; httponly; samesite=lax{}", cookie_of(id), token,
+                  age_s, context.options.auth.cookie_secure ? "; secure" : ""));
   return response;
 }
 

@@ -6,7 +6,6 @@
 #include <utility>
 #include <variant>
 
-#include "actors/market/admission/resale.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
 #include "base/shared_calls.hpp"
@@ -21,12 +20,11 @@
 #include "http/core/partial_lists.hpp"
 #include "http/core/preconditions.hpp"
 #include "http/core/problem.hpp"
-#include "http/core/sellers.hpp"
 #include "http/core/validation.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/json_body.hpp"
-#include "http/sales/seller_account.hpp"
+#include "http/sales/payment_access.hpp"
 #include "http/tickets/ticket_reader.hpp"
 
 namespace usher::http {
@@ -183,8 +181,8 @@ Reply post_ticket(Context& context, const Request& request, const JsonValue& bod
   auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
   const std::string price = to_decimal(offered.price, context.options.currency());
-  auto once = once_of(key, request, seller.text, "POST /api/tickets", {offered.title, price},
-                      context.deadline());
+  auto once =
+      once_of(key, seller.text, "POST /api/tickets", {offered.title, price}, context.deadline());
   Ticket::Listing listing{seller, offered.title, offered.price};
   const auto ticket = co_await offer_ticket(context.market, std::move(listing), std::move(once));
   auto response = ticket_response(context, 201, ticket.id, 1, ticket.state);
@@ -214,9 +212,8 @@ Version version_in(const RequestKey::AnyId& bytes) {
 // next try is made on the newest version, and remembered by itself; so is one that names another
 // version than a request before it, which was refused.
 // The edit's own refusal is given as a value, because the caller looks at its reason.
-RouteTask<Answered<Seen<Ticket>>> edit_once(Context& context, const Request& request,
-                                            std::string key, TicketId id, Ticket::Edit edit,
-                                            std::optional<Version> if_version) {
+RouteTask<Answered<Seen<Ticket>>> edit_once(Context& context, std::string key, TicketId id,
+                                            Ticket::Edit edit, std::optional<Version> if_version) {
   Market& market = context.market;
   const Ticket::Listing wanted{edit.editor, edit.title, edit.price};
   const Parts parts{id.hex(), edit.title, to_decimal(edit.price, context.options.currency())};
@@ -226,9 +223,8 @@ RouteTask<Answered<Seen<Ticket>>> edit_once(Context& context, const Request& req
       const auto ticket = co_await market.tickets.get(id, context.deadline());
       newest = ticket.version;
     }
-    const auto once =
-        once_of(key, request, edit.editor.text, "PUT /api/tickets/:id " + std::to_string(race),
-                parts, context.deadline());
+    const auto once = once_of(key, edit.editor.text, "PUT /api/tickets/:id " + std::to_string(race),
+                              parts, context.deadline());
     const auto claim =
         co_await usher::claim(market, once, bytes_of(newest, market.ids.new_ticket_id().bytes()));
     const Version version = version_in(claim.id);
@@ -280,7 +276,7 @@ Reply put_ticket(Context& context, const Request& request, const JsonValue& body
                            .if_version = version ? *version : std::optional{never}};
   Answered<Seen<Ticket>> ticket;
   if (key)
-    ticket = co_await edit_once(context, request, *key, id, std::move(edit), options.if_version);
+    ticket = co_await edit_once(context, *key, id, std::move(edit), options.if_version);
   else
     ticket = co_await attempt(context.market.tickets.ask(id, std::move(edit), options));
   if (!ticket && may_be_repeat && is(ticket.error(), Rejection::stale_version))
@@ -295,9 +291,12 @@ Reply delete_ticket(Context& context, const Request&, const UserId& seller,
   const auto version =
       co_await version_to_write<Ticket>(context, context.market.tickets, id, conditions);
   const Ticket::Command withdraw = Ticket::Withdraw{seller};
-  auto ticket = co_await attempt(amend_ticket(context, id, withdraw, version));
+  auto ticket =
+      co_await attempt(context.market.tickets.ask(id, withdraw, {context.deadline(), version}));
   if (!ticket && is(ticket.error(), Rejection::resale_in_progress)) {
-    ticket = co_await attempt(amend_ticket(context, id, resale_withdrawal(seller), version));
+    const Ticket::Command end_resale = Ticket::WithdrawResale{seller};
+    ticket =
+        co_await attempt(context.market.tickets.ask(id, end_resale, {context.deadline(), version}));
     if (ticket && ticket->state->resale) co_return json_response(202, "{}");
   }
   if (!ticket && is(ticket.error(), Rejection::ticket_reserved))

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
+#include <format>
 
 #include "actors/market/domain/venues/venue.hpp"
 #include "base/text.hpp"
@@ -57,7 +58,7 @@ Validated<std::vector<std::string>> read_sites(const JsonValue& body) {
       complaints.push_back(complaint_of(
           code::invalid_site,
           phrase("Site {0} must be an address such as https://www.theatre.example", i + 1),
-          "origins[" + std::to_string(i) + ']'));
+          std::format("origins[{}]", i)));
     else if (!std::ranges::contains(sites, *origin))
       sites.push_back(*origin);
   }

@@ -9,7 +9,6 @@
 #include "http/core/inputs.hpp"
 #include "http/core/listing.hpp"
 #include "http/core/problem.hpp"
-#include "http/core/sellers.hpp"
 #include "http/front/json.hpp"
 #include "http/shows/imports/cells.hpp"
 #include "http/shows/imports/seat_import.hpp"

@@ -47,7 +47,7 @@ TEST_CASE("a token's signature is compared whole, wherever it differs") {
   const auto token = issue_token(auth, Session{UserId{"ada"}, "ada@x.co", std::nullopt}, now);
   constexpr std::size_t mac_bytes = 32;
   // The key is compared too, with those that this thread has prepared.
-  const std::size_t key_bytes = auth.key.size(), marked_key_bytes = key_bytes + 3;
+  const std::size_t key_bytes = auth.key.size();
   REQUIRE_FALSE(verify_token(auth, token + "A", now));
   CHECK(lengths_of([&] { CHECK(verify_token(auth, token, now)); }) ==
         Lengths{key_bytes, mac_bytes});
@@ -56,9 +56,8 @@ TEST_CASE("a token's signature is compared whole, wherever it differs") {
     CAPTURE(at);
     auto wrong = token;
     wrong[at] = wrong[at] == 'A' ? 'B' : 'A';
-    // Once for the key, once for its spelling with a byte order mark.
     CHECK(lengths_of([&] { CHECK_FALSE(verify_token(auth, wrong, now)); }) ==
-          Lengths{key_bytes, mac_bytes, marked_key_bytes, mac_bytes});
+          Lengths{key_bytes, mac_bytes});
   }
 }
 

@@ -2,6 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "actors/market/core/answers.hpp"
+#include "actors/market/domain/shows/time_faults.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/runtime/routing/ask_frames.hpp"
 #include "http/core/problem.hpp"
@@ -18,29 +19,39 @@ http::Complaint told_in(const std::string& language, const Refusal& refusal) {
   return response.errors.value().complaints.at(0);
 }
 
-TEST_CASE("a refusal keeps its phrase between nodes, beside the text that release 0.4.0 reads") {
+TEST_CASE("a refusal keeps its phrase between nodes, beside its English text") {
   const TimeMs opens = parse_local_time("2037-03-04T19:30", "Europe/Berlin").value();
   const Refusal refusal =
       rejected_as(Rejection::not_on_sale,
                   phrase("The sale opens on {0}", time_phrase(opens, "Europe/Berlin")))
-          .value();
+          .error();
   CHECK(refusal.detail == "The sale opens on " + readable_time(opens, "Europe/Berlin"));
   CHECK(told_in("en", refusal).message == refusal.detail);
   CHECK(told_in("de", refusal).message ==
         "Der Verkauf beginnt am Mi., 04. März 2037, 19:30 (Europe/Berlin)");
 }
 
-TEST_CASE("a refusal of release 0.4.0 keeps its text and field, and is general in German") {
-  const Refusal refusal{Rejection::invalid_show, 0, "The show must end after it starts"};
+TEST_CASE("a refusal without a phrase keeps its text, and is general in German") {
+  const Refusal refusal{Rejection::invalid_show, 0, "Some reason"};
   CHECK(told_in("en", refusal).message == refusal.detail);
   CHECK(told_in("de", refusal).message == "Die Veranstaltung lässt sich so nicht speichern.");
+}
+
+TEST_CASE("a refusal about a show's times names the field") {
+  const Refusal refusal = rejected_as(Rejection::invalid_show, time_faults::end()).error();
   CHECK(told_in("de", refusal).field == "endsAt");
+}
+
+TEST_CASE("a command that not all nodes read asks for the upgrade") {
+  const Refusal refusal = awaits_upgrade().error();
+  CHECK(http::problem(refusal).status == 503);
+  CHECK(told_in("en", refusal).message.contains("upgraded"));
 }
 
 TEST_CASE("a phrase that only a later release knows puts no English into a German answer") {
   const Refusal refusal =
       rejected_as(Rejection::sold_out, phrase("Not free: {0}", phrase("a new kind of place")))
-          .value();
+          .error();
   CHECK(told_in("en", refusal).message == "Not free: a new kind of place");
   CHECK(told_in("de", refusal).message == "Die Anfrage wurde abgelehnt.");
 }

@@ -2,7 +2,6 @@
 // money through them.
 #include "http/core/listing.hpp"
 #include "tests/support/api_client.hpp"
-#include "tests/support/before_upgrade.hpp"
 
 namespace ledger_routes_test {
 
@@ -82,30 +81,6 @@ TEST_CASE("the entries take only their own cursors") {
   for (const char* place : {"8-0", "7", "7-", "-1-0", "7-0x", "99999999999-0"})
     CHECK_MESSAGE(status_at(place, path) == 400, place);
   CHECK(api.get(path + "?limit=5", {api.as_operator()}).codes() == Errors{"unknown_parameter"});
-}
-
-TEST_CASE("until every node is upgraded, what is new asks for the upgrade") {
-  ApiClient api{strict_options()};
-  ApiClient paying{with_connect()};
-  const auto order = api.reserve("bob", api.offer("ada"));
-  api.pay("bob", order);
-  const testing::BeforeUpgrade older;
-  std::vector<Answer> answers{
-      api.get("/api/seller/balance", {api.as("ada")}),
-      api.get("/api/seller/statements", {api.as("ada")}),
-      api.post("/api/orders/" + order + "/refunds", {{"amount", 5}}, {api.as("ada")}),
-      api.post("/api/orders/" + order + "/void", {{"reason", "Fraud"}}, {api.as("ada")}),
-      api.post("/api/admin/orders/" + order + "/instructions", release, {api.as_operator()}),
-      paying.post("/api/admin/payouts", Json::object(), {api.as_operator()})};
-  for (const std::string& path : operator_reads)
-    answers.push_back(api.get(path, {api.as_operator()}));
-  const Answer totals = api.get("/api/seller/totals", {api.as("ada")});
-  for (const Answer& answer : answers) {
-    CHECK(answer.status == 503);
-    CHECK_MESSAGE(answer.text.contains("upgraded"), answer.text);
-  }
-  // It asks for the seller's sales instead, which the fake market does not have.
-  CHECK(!totals.text.contains("upgraded"));
 }
 
 }  // namespace ledger_routes_test

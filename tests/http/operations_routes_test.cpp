@@ -6,6 +6,7 @@
 #include <set>
 #include <sstream>
 
+#include "actors/market/domain/rejection.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/page/page.hpp"
 #include "http/page/page_head.hpp"
@@ -387,8 +388,7 @@ TEST_CASE("docs/openapi.yaml explains every code, each once, and no other") {
   // Read, not listed: a list could leave one out.
   const std::regex a_code{R"re(ErrorCode (\w+)\{("?)([\w:]+)"?\};)re"};
   for (const std::string header :
-       {"http/front/error_codes.hpp", "service/error_codes.hpp", "http/core/error_codes.hpp",
-        "http/events/subscription_codes.hpp"}) {
+       {"http/front/error_codes.hpp", "service/error_codes.hpp", "http/core/error_codes.hpp"}) {
     std::ifstream file{testing::source_folder() / header};
     for (std::string line; std::getline(file, line);) {
       if (line.find("constexpr ErrorCode") == std::string::npos) continue;
@@ -399,6 +399,9 @@ TEST_CASE("docs/openapi.yaml explains every code, each once, and no other") {
       CHECK(ours.insert(found[1]).second);
     }
   }
+  for (std::size_t number = 1; number <= rejection_count; ++number)
+    if (const RejectionRow* row = row_of(static_cast<Rejection>(number)); row->status != 0)
+      ours.emplace(row->code());
   CHECK(ours.contains(std::string{http::code::not_found.text}));
   CHECK(ours.contains(std::string{http::code::card_declined.text}));
   std::ifstream file{testing::source_folder() / "docs/openapi.yaml"};

@@ -2,6 +2,9 @@
 
 #include <doctest/doctest.h>
 
+#include <cstddef>
+#include <string>
+
 #include "actors/market/domain/rejection.hpp"
 
 namespace usher::refusals_test {
@@ -12,6 +15,19 @@ TEST_CASE("a reason of the application's own is told by its name, where it has n
   CHECK(answer.status == 409);
   CHECK(answer.code.text == "ticket_reserved");
   CHECK(answer.message == "ticket_reserved");
+}
+
+TEST_CASE(
+    "each rejection has its own row, with a status and a message unless it is the runtime's") {
+  for (std::size_t number = 1; number <= rejection_count; ++number) {
+    const auto rejection = static_cast<Rejection>(number);
+    const RejectionRow& row = *row_of(rejection);
+    CAPTURE(std::string{row.name});
+    CHECK((row.rejection == rejection));
+    if (rejection <= rejections::key_reused) continue;
+    CHECK(row.status >= 400);
+    CHECK_FALSE(row.message.empty());
+  }
 }
 
 }  // namespace usher::refusals_test

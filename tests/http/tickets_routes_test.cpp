@@ -295,17 +295,14 @@ TEST_CASE("the same JSON in another spelling, under the same key, is the same re
   CHECK(api.post("/api/tickets", {{"title", "T"}, {"price", 1}}, twice).status == 400);
 }
 
-// The first release took the body's bytes for the request.
-TEST_CASE("a key that an earlier release has claimed still meets its answer") {
+// Claims are stored, so the key's ID and the parts of its fingerprint must not change.
+TEST_CASE("a key that was claimed before a restart still meets its answer") {
   ApiClient api;
   const std::string body = R"({"title":"A","price":5})";
   const auto id = TicketId::mint(api.market.clock, 7, 7);
-  http::Request sent;
-  sent.body = body;
-  const auto once = http::once_of("one", sent, "ada", "POST /api/tickets", {}, 0);
+  const auto once = http::once_of("one", "ada", "POST /api/tickets", {"A", "5"}, 0);
   api.market
-      .ask(once.key->id,
-           RequestKey::Command{RequestKey::Claim{*once.key->older_fingerprint, id.bytes()}},
+      .ask(once.key->id, RequestKey::Command{RequestKey::Claim{once.key->fingerprint, id.bytes()}},
            {.deadline = api.market.clock, .if_version = std::nullopt})
       .start([](auto) {});
   const HeaderList headers{api.as("ada"), {"Idempotency-Key", "one"}};
@@ -488,9 +485,7 @@ TEST_CASE("an edit under a key that loses a race is made on what won it") {
   const HeaderList headers{api.as("ada"), {"Idempotency-Key", "one"}};
   const Json body{{"title", "Better"}, {"price", 30}};
   // It was claimed for version 0, and never made; meanwhile somebody else has edited.
-  http::Request sent;
-  const auto once =
-      http::once_of("one", sent, "ada", "PUT /api/tickets/:id 0", {id, "Better", "30"}, 0);
+  const auto once = http::once_of("one", "ada", "PUT /api/tickets/:id 0", {id, "Better", "30"}, 0);
   RequestKey::AnyId first_version{1};
   api.market
       .ask(once.key->id, RequestKey::Claim{once.key->fingerprint, first_version},

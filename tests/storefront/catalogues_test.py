@@ -90,13 +90,15 @@ class Catalogues(unittest.TestCase):
 
     def test_the_shop_writes_no_error_without_a_phrase(self):
         plain_error = r'(?:error_response\((?:\s*[\w:]+,)+|\{\s*code::\w+,)\s*".*'
-        self.assertEqual(found_in(plain_error, "http/routes", "http/requests", "http/views"), [])
+        in_shop = [found for found in found_in(plain_error, "http")
+                   if not found.startswith("http/front/")]
+        self.assertEqual(in_shop, [])
         plain_detail = r'(?:(?:refusal|error\(\))\.detail =|\{\s*Rejection::\w+,\s*\w+,)\s*".*'
         self.assertEqual(found_in(plain_detail, "actors/market"), [])
 
     def test_every_code_whose_errors_have_no_phrase_has_a_sentence(self):
         wanted = {"not_ready", "invalid_signature", "invalid_event"}
-        for folder, prefix in (("http/front", '"'), ("service", '"'), ("http/requests", "decline")):
+        for folder, prefix in (("http/front", '"'), ("service", '"'), ("http/core", "decline")):
             header = (ROOT / folder / "error_codes.hpp").read_text()
             wanted |= set(re.findall(rf"ErrorCode (\w+)\{{{prefix}", header))
         for codes in self.each("codes"):

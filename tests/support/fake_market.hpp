@@ -11,6 +11,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -92,13 +93,14 @@ class FakeMarket final : public IdSource,
   // The deadline of every order that has passed is acted upon, as its reminder would.
   void expire_due_orders() {
     for (auto& [id, stream] : orders_)
-      decide_order(id, Order::Remind{ReminderName::expire}, std::nullopt);
+      std::ignore = decide_order(id, Order::Remind{ReminderName::expire}, std::nullopt);
   }
   // The gateway's late word about the payment of `order` that it kept silent about.
   void settle(OrderId order) {
     for (const auto& payment : orders_.at(order).state->payments)
       if (payment.status == Order::PaymentStatus::started)
-        decide_order(order, Order::SettlePayment{payment.id, Order::Captured{charge()}}, {});
+        std::ignore =
+            decide_order(order, Order::SettlePayment{payment.id, Order::Captured{charge()}}, {});
   }
 
   // ---- the services, which record and answer a call when its task runs
@@ -153,7 +155,7 @@ class FakeMarket final : public IdSource,
     if (started->state->status == Order::Status::complete) co_return started;
     if (payment.token == silent_token) co_return std::unexpected{Refusal{Failure::unknown, 0, {}}};
     if (payment.token == declined_token) {
-      decide_order(
+      std::ignore = decide_order(
           id,
           Order::SettlePayment{payment.payment, Order::Refused{declined_words, "card_declined"}},
           {});

@@ -1,4 +1,4 @@
-// The fingerprints of once.hpp. They need no actors, so the fuzz targets can link them.
+// The fingerprint of once.hpp. It needs no actors, so the fuzz targets can link it.
 #include "actors/market/core/once.hpp"
 #include "persistence/checksum.hpp"
 
@@ -9,7 +9,5 @@ RequestKey::Fingerprint fingerprint_of(const std::vector<std::string>& parts) {
   for (const auto& part : parts) bytes.append(std::to_string(part.size())).append(":").append(part);
   return hash_of(bytes);
 }
-
-RequestKey::Fingerprint fingerprint_of_body(const std::string& body) { return hash_of(body); }
 
 }  // namespace usher

@@ -23,15 +23,11 @@ class RequestKeys {
 
 // The first half of SHA-256. No two lists of parts hash the same bytes.
 [[nodiscard]] RequestKey::Fingerprint fingerprint_of(const std::vector<std::string>& parts);
-// As release 0.1.0 made it, of the bytes of a request's body.
-[[nodiscard]] RequestKey::Fingerprint fingerprint_of_body(const std::string& body);
 
 // A client's name for a request that it may repeat.
 struct OnceKey {
   RequestKeyId id;
   RequestKey::Fingerprint fingerprint{};  // of what the request asks for
-  // As an earlier release made it: a repeat may come after the upgrade.
-  std::optional<RequestKey::Fingerprint> older_fingerprint = {};
 };
 struct MadeOnce {
   std::optional<OnceKey> key;

@@ -1,10 +1,15 @@
 // Every reason for which the domain says no. A rejection is a normal answer: nothing changed.
-// http/core/problem.cpp turns them into statuses and texts.
+// To add one, append an enumerator and a row of the table below. Nodes exchange the numbers, so the
+// order must not change.
 #pragma once
 
+#include <array>
+#include <cstddef>
 #include <cstdint>
+#include <string_view>
 
 #include "actors/runtime/model/vocabulary.hpp"
+#include "base/phrase.hpp"
 
 namespace usher {
 
@@ -104,7 +109,224 @@ enum class Rejection : std::uint16_t {
   basket_refused,
   unknown_gift_card,
   invalid_season,
+  end_of_list,  // not a rejection
 };
-constexpr Rejection last_of(Rejection) { return Rejection::invalid_season; }
+inline constexpr std::size_t rejection_count = static_cast<std::size_t>(Rejection::end_of_list) - 1;
+constexpr Rejection last_of(Rejection) { return static_cast<Rejection>(rejection_count); }
+
+struct RejectionOptions {
+  std::string_view code = {};   // the API's error code, if it is not the name
+  std::string_view field = {};  // of the request, if it is always the one at fault
+  int retry_after_s = 0;
+};
+
+// How a rejection appears in logs and in the API. docs/openapi.yaml (ErrorCode) explains each code.
+struct RejectionRow {
+  Rejection rejection;
+  std::string_view name;
+  int status = 0;       // 0 for the runtime's rejections, which service/refusals.hpp answers
+  Phrase message = {};  // unless the refusal has its own
+  RejectionOptions options = {};
+
+  [[nodiscard]] std::string_view code() const { return options.code.empty() ? name : options.code; }
+};
+
+// Null for a number that is not a rejection. The rows are in the order of the enumerators.
+[[nodiscard]] inline const RejectionRow* row_of(Rejection rejection) {
+  using enum Rejection;
+  using Row = RejectionRow;
+  static const std::array rows{
+      Row{not_found, "not_found"},
+      Row{stale_version, "stale_version"},
+      Row{already_exists, "already_exists"},
+      Row{key_reused, "key_reused"},
+      Row{not_owner, "not_owner", 401, phrase("Not authorized"), {.code = "not_authorized"}},
+      Row{ticket_reserved, "ticket_reserved", 400, phrase("Ticket is already reserved")},
+      Row{ticket_locked, "ticket_locked", 400, phrase("Cannot edit a reserved ticket")},
+      Row{order_complete, "order_complete", 400, phrase("Order is already complete")},
+      Row{order_cancelled, "order_cancelled", 400, phrase("Cannot pay for a cancelled order")},
+      Row{order_expired, "order_expired", 400, phrase("Cannot pay for an expired order")},
+      Row{payment_in_flight,
+          "payment_in_flight",
+          400,
+          phrase("A payment for this order is being processed"),
+          {.retry_after_s = 2}},
+      Row{payment_declined, "payment_declined", 402, phrase("The payment was declined")},
+      Row{too_many_payments, "too_many_payments", 400,
+          phrase("Too many payments for this order were declined")},
+      Row{too_many_reservations, "too_many_reservations", 400,
+          phrase("You have reached the limit of reservations: pay or cancel one first")},
+      Row{payment_settled, "payment_settled", 400,
+          phrase("The payment has already been settled differently")},
+      Row{email_in_use, "email_in_use", 400, phrase("Email in use")},
+      Row{invalid_show, "invalid_show", 400, phrase("The show cannot be changed in this way")},
+      Row{invalid_order, "invalid_order", 400, phrase("The order is not valid")},
+      Row{not_on_sale, "not_on_sale", 400, phrase("The show is not on sale")},
+      Row{sold_out, "sold_out", 400, phrase("Not enough tickets are left")},
+      Row{no_seats_together, "no_seats_together", 400,
+          phrase("Not enough free seats are together")},
+      Row{buyer_limit, "buyer_limit", 400, phrase("You have reached this show's limit per buyer")},
+      Row{not_sold_out, "not_sold_out", 400,
+          phrase("These tickets are available: order them instead")},
+      Row{ticket_withdrawn, "ticket_withdrawn", 400, phrase("The ticket is no longer for sale")},
+      Row{ticket_in_show, "ticket_in_show", 400,
+          phrase("The ticket belongs to a show and is sold through it")},
+      Row{ticket_void, "ticket_void", 410,
+          phrase("The ticket is not valid: it was refunded, cancelled or never paid")},
+      Row{ticket_used, "ticket_used", 409, phrase("The ticket has already been used")},
+      Row{code_replaced, "code_replaced", 410,
+          phrase("This code is void: the ticket was transferred, sold again or given a new code")},
+      Row{wrong_door, "wrong_door", 403, phrase("The ticket is for another seller or show")},
+      Row{resale_in_progress, "resale_in_progress", 409,
+          phrase("The ticket is being resold: a buyer has reserved it")},
+      Row{resale_price_too_high, "resale_price_too_high", 400,
+          phrase("The price is above the limit for resales")},
+      Row{too_many_reissues, "too_many_reissues", 409,
+          phrase("The ticket has reached its limit of transfers, new codes or resales")},
+      Row{too_many_keys, "too_many_keys", 409,
+          phrase("There are too many signing keys: revoke the oldest first")},
+      Row{key_in_use, "key_in_use", 409,
+          phrase("The newest key cannot be revoked: add another first")},
+      Row{too_many_staff_links, "too_many_staff_links", 409,
+          phrase("There are too many staff links: revoke one first")},
+      Row{order_not_paid,
+          "order_not_paid",
+          400,
+          phrase("Only a paid order can be refunded"),
+          {.code = "not_refundable"}},
+      Row{ticket_not_in_order,
+          "ticket_not_in_order",
+          400,
+          phrase("A ticket is not part of this order"),
+          {.code = "invalid_refund"}},
+      Row{payment_disputed, "payment_disputed", 400,
+          phrase("A disputed payment cannot be refunded")},
+      Row{too_many_refunds, "too_many_refunds", 400,
+          phrase("Too many refunds were attempted for this payment")},
+      Row{seller_not_ready, "seller_not_ready", 400,
+          phrase("The seller cannot receive payments yet")},
+      Row{payment_mismatch, "payment_mismatch", 409,
+          phrase("The payment service's reply does not match this payment")},
+      Row{waiting_room, "waiting_room", 403, phrase("This show has a waiting room")},
+      Row{too_many_declines, "too_many_declines", 429,
+          phrase("Too many payments were declined, try again later")},
+      Row{account_in_use, "account_in_use", 409, phrase("The account is still in use")},
+      Row{resale_closed,
+          "resale_closed",
+          400,
+          phrase("The show has begun or is cancelled, so its tickets cannot be resold"),
+          {.code = "ticket_withdrawn"}},
+      Row{too_many_unpaid_places, "too_many_unpaid_places", 400,
+          phrase("You hold too many unpaid tickets: pay or cancel an order first")},
+      Row{too_many_holds, "too_many_holds", 429,
+          phrase("Too many of your recent orders were not paid")},
+      Row{too_many_shows, "too_many_shows", 409,
+          phrase("The account has reached its limit of shows")},
+      Row{address_unconfirmed, "address_unconfirmed", 403,
+          phrase("Confirm your e-mail address to use this ticket")},
+      Row{mail_not_resendable, "mail_not_resendable", 409,
+          phrase("The mail was sent, is not needed, or has a link or offer that has expired")},
+      Row{refund_in_progress, "refund_in_progress", 409, phrase("The ticket is being refunded")},
+      Row{refund_too_large, "refund_too_large", 400,
+          phrase("The amount is more than can still be refunded. Money that is already owed does "
+                 "not count, and a seller cannot refund a resold ticket")},
+      Row{awaits_reconciliation, "awaits_reconciliation", 409,
+          phrase("Refunds, resales and payouts wait until the restored shop is reconciled")},
+      Row{role_forbids, "role_forbids", 403,
+          phrase("Your role in this organisation does not allow this")},
+      Row{organisation_blocked, "organisation_blocked", 403,
+          phrase("The shop has blocked this organisation")},
+      Row{organisation_limit, "organisation_limit", 409,
+          phrase("The organisation has reached a limit")},
+      Row{last_owner, "last_owner", 409,
+          phrase("An organisation needs an owner who is not blocked, and you always own your own "
+                 "one")},
+      Row{invalid_invitation,
+          "invalid_invitation",
+          400,
+          phrase("The invitation has expired, or was used or withdrawn"),
+          {.code = "invalid_link"}},
+      Row{seller_not_approved, "seller_not_approved", 403,
+          phrase("The shop has not approved your organisation yet")},
+      Row{resale_used,
+          "resale_used",
+          409,
+          phrase("The ticket has been used, so it cannot go back to its reseller, who would pay "
+                 "for this refund. If nobody came in with it, undo the check-in first"),
+          {.code = "ticket_used"}},
+      Row{unknown_code,
+          "unknown_code",
+          400,
+          phrase("This show has no such code"),
+          {.field = "code"}},
+      Row{invalid_code,
+          "invalid_code",
+          400,
+          phrase("The code cannot be used for this order"),
+          {.field = "code"}},
+      Row{code_used_up,
+          "code_used_up",
+          400,
+          phrase("This code has been used up"),
+          {.field = "code"}},
+      Row{code_exists, "code_exists", 409, phrase("You already have this code"), {.field = "code"}},
+      Row{seat_not_movable, "seat_not_movable", 409, phrase("The ticket cannot be moved")},
+      Row{contact_not_changeable,
+          "contact_not_changeable",
+          409,
+          phrase("This order takes no such details, or they have been changed too often"),
+          {.code = "invalid_contact"}},
+      Row{too_many_messages, "too_many_messages", 409,
+          phrase("The show has reached its limit of messages")},
+      Row{not_relistable, "not_relistable", 409,
+          phrase("Only a void ticket that was not used can go back on sale, unless a reseller sold "
+                 "it or its show is cancelled")},
+      Row{partly_refunded,
+          "partly_refunded",
+          400,
+          phrase(
+              "A part of this price was already refunded as an amount, and the rest of the payment "
+              "is for resold tickets. Refund the remaining amount and void the tickets instead"),
+          {.code = "refund_too_large"}},
+      Row{account_required, "account_required", 403,
+          phrase("These tickets are only sold to accounts with a confirmed e-mail address")},
+      Row{gift_not_open,
+          "gift_not_open",
+          400,
+          phrase("This gift was already accepted or withdrawn, or its tickets are no longer valid"),
+          {.code = "invalid_link"}},
+      Row{address_not_changeable, "address_not_changeable", 409,
+          phrase("The address of this account cannot be changed. Contact the shop")},
+      Row{wrong_second_factor,
+          "wrong_second_factor",
+          400,
+          phrase("The code is wrong, or was already used. Wait for the next one"),
+          {.code = "invalid_second_factor", .field = "secondFactor"}},
+      Row{second_factor_paused,
+          "second_factor_paused",
+          429,
+          phrase("Too many wrong codes were entered. Try again later, or enter a recovery code"),
+          {.code = "too_many_requests"}},
+      Row{second_factor_missing, "second_factor_missing", 403,
+          phrase("This organisation requires a second factor. Set one up in your account")},
+      Row{invitation_for_another, "invitation_for_another", 403,
+          phrase("This invitation is for another e-mail address. Sign in with that address")},
+      Row{not_returnable, "not_returnable", 409,
+          phrase("These tickets cannot be returned here. Please contact the seller")},
+      Row{invalid_answer, "invalid_answer", 400, phrase("An answer is missing or not valid")},
+      Row{not_payable_later, "not_payable_later", 409,
+          phrase("This order is not one that is paid later")},
+      Row{outside_entry_time, "outside_entry_time", 409,
+          phrase("The ticket does not admit at this time")},
+      Row{basket_refused, "basket_refused", 409,
+          phrase("This order cannot be paid or refunded in this way")},
+      Row{unknown_gift_card, "unknown_gift_card", 400,
+          phrase("There is no gift card with this code")},
+      Row{invalid_season, "invalid_season", 400, phrase("The season is not valid")},
+  };
+  static_assert(rows.size() == rejection_count, "every rejection needs one row");
+  const auto number = static_cast<std::size_t>(rejection);
+  return number >= 1 && number <= rows.size() ? &rows[number - 1] : nullptr;
+}
 
 }  // namespace usher

@@ -1,4 +1,4 @@
-// Everything that the shop stores under one user id, as JSON.
+// What a user's and the operator's routes about an account share.
 #pragma once
 
 #include <optional>
@@ -9,6 +9,7 @@
 
 namespace usher::http {
 
+// Everything that the shop stores under one user id, as JSON.
 struct AccountDocument {
   std::optional<Account::State> account;
   Holdings holdings;
@@ -17,5 +18,8 @@ struct AccountDocument {
 
 // Renders on a worker, because it may be megabytes long.
 Reply document_response(Context& context, const Request& request, AccountDocument document);
+
+// Closing an account, for its user or for the operator.
+Task<Seen<Account>> close_as(Context& context, Principal caller, AccountRow account);
 
 }  // namespace usher::http

@@ -1,10 +1,14 @@
-// Who orders a season or a gift card: an account, a guest, or the box office for a guest.
+// What the routes of baskets, exchanges, seasons and gift cards share.
 #pragma once
 
 #include <optional>
 #include <string>
 
+#include "actors/market/baskets/basket_plan.hpp"
 #include "actors/market/domain/sales/contact.hpp"
+#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/sales/checkout.hpp"
+#include "http/baskets/basket_forms.hpp"
 #include "http/core/context.hpp"
 
 namespace usher::http {
@@ -25,5 +29,19 @@ RouteTask<std::string> token_for(Context& context, const Shopper& shopper, Order
 
 // Whether the request comes from somebody who may sell at this seller's counter.
 RouteTask<bool> is_staff_of(Context& context, const Request& request, UserId seller);
+
+// Looks up a gift card's code, within the limits on guessing.
+// 400 unknown_gift_card at `field`, or 429.
+RouteTask<OrderRow> typed_card(Context& context, const Request& request, std::string code,
+                               std::string field);
+
+// A token that the shop has not signed for this order counts as none.
+Task<NamedOrder> named_order(Invocation call, OrderWithToken order);
+
+// If the body has `exchange`, makes the checkout that of an exchange, and gives the contact of the
+// old order.
+RouteTask<std::optional<Contact>> add_exchange(Context& context, const JsonValue& body,
+                                               Principal caller, Checkout& checkout,
+                                               bool by_staff = false);
 
 }  // namespace usher::http

@@ -1,8 +1,9 @@
-#include "http/accounts/common_passwords.hpp"
-
+// Recognises passwords that an attacker tries early, with the lists and patterns of zxcvbn.
 #include <zxcvbn.h>
 
 #include <array>
+
+#include "http/core/validation.hpp"
 
 namespace usher::http {
 
