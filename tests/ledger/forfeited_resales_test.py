@@ -1,19 +1,14 @@
-"""Below version 13, a resale's money goes back without its ticket. The opening owes its price."""
+"""Release 0.3.0 took back a resale's money without its ticket. The opening owes its price."""
 import unittest
 
-from pinned_shop import PinnedShop
+from old_shop import OldShop
 
 
-class SeveralTickets(PinnedShop):
+class SeveralTickets(OldShop):
+    name = "failed_resales"
+
     def test_only_the_unused_tickets_of_failed_resales_are_owed(self):
-        *offered, kept = self.book(self.ann, 5)
-        sound, refunded, relisted, used = (self.resell(each, self.ann, self.ben, 60)
-                                           for each in offered)
-        self.assertEqual(self.seller.scan(used), "201")
-        for ticket in (refunded, relisted, used):
-            self.operator.does("POST", f"orders/{ticket['orderId']}/refunds",
-                               relist=ticket is relisted)
-        self.upgrade()
+        kept, sound, refunded, used = map(self.facts.get, ("kept", "sound", "refunded", "used"))
         self.assertEqual(self.debts(kept, "owed", "needsReview"), [[200, True]])
         self.assertEqual(self.ann.refunded(kept), 0)
 
@@ -35,17 +30,14 @@ class SeveralTickets(PinnedShop):
         self.instruct(kept, "accept")
         self.cancel_show()
         self.assert_results(0, 0, 0, 0)
-        self.assertEqual(len(self.mails(self.ann, "Resale undone")), len(offered))
+        self.assertEqual(len(self.mails(self.ann, "Resale undone")), 4)
 
 
-class Chain(PinnedShop):
+class Chain(OldShop):
+    name = "resale_chain"
+
     def test_a_chargeback_of_the_last_resale_leaves_no_reseller_out_of_pocket(self):
-        first = self.buy_listing(self.ann)
-        second = self.resell(first, self.ann, self.ben, 60)
-        third = self.resell(second, self.ben, self.person(), 80, "laterDispute")
-        self.charge_back(third)
-        self.upgrade()
-        for ticket, owed in ((first, 100), (second, 60), (third, 0)):
+        for ticket, owed in zip(self.facts["sales"], (100, 60, 0), strict=True):
             self.assertEqual(self.debts(ticket, "owed", "needsReview"), [[owed, True]])
             self.instruct(ticket, "accept")
         self.assert_results(0, 0, 0, 0)

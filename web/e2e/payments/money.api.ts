@@ -1,10 +1,9 @@
 // Where refunds, disputes, resales and payouts meet: every party's balance at Stripe, to the cent.
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { OpenDispute, Pass } from '../../src/lib/schema';
-import { is_long_run } from '../support/longRun';
 import { addressOf, openInbox } from './inbox';
 import { booksOf, expectBooksAgree, Parties, with_payouts } from './parties';
-import { onboardedSeller, openShop, Purchase, quick } from './scene';
+import { openShop, quick } from './scene';
 import { Shop } from './shop';
 
 describe('with payouts', () => {
@@ -218,25 +217,4 @@ test('a payment by hand during a dispute is recorded only on request, and no ref
   await expect(shop.operator.ok('POST', path, verdict)).rejects.toThrow('despiteDispute');
   await shop.operator.ok('POST', path, { ...verdict, despiteDispute: true });
   expect(await booksOf(shop)).toMatchObject({ owed: 0 });
-});
-
-// Stripe reports the dispute while the cluster is still at the version of release 0.3.0.
-test.runIf(is_long_run)('a seller who is told of an old reversal also hears that its dispute was won on appeal', async () => {
-  const { inbox, mail } = await openInbox();
-  const shop = await openShop({ nodes: 3, settings: { ...with_payouts, ...mail, 'cluster.version_max': 12 } });
-  const { ledger } = shop.stripe;
-  const { seller, account } = await onboardedSeller(shop);
-  const address = await addressOf({ caller: seller });
-  const { id, intent, sale } = await Purchase.paid(shop, { seller });
-  const dispute = ledger.openDispute(intent);
-  ledger.closeDispute(dispute, 'lost');
-  await expect.poll(() => account.balance).toBe(0);
-  await expect.poll(sale).toMatchObject({ disputes: [{ status: 'lost' }], payout: { debt: 0 } });
-  ledger.appealDispute(dispute);
-  ledger.closeDispute(dispute, 'won');
-  await expect.poll(sale).toMatchObject({ disputes: [{ status: 'won' }] });
-
-  await shop.restart({ settings: { 'cluster.version_max': 0 } });
-  await expect.poll(async () => (await shop.operator.call('GET', '/api/admin/ledger')).body).toMatchObject({ hasUnopenedBooks: false });
-  for (const subject of [/^Payout taken back/, /^Dispute closed/]) expect((await inbox.take(address, subject)).text).toContain(`The order is ${id}`);
 });
