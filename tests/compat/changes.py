@@ -1,4 +1,7 @@
 """How release 0.6.0 deliberately differs from what earlier releases recorded. See CHANGELOG.md."""
+import base64
+import hmac
+import json
 import re
 from typing import Any
 
@@ -33,6 +36,15 @@ def before_confirmation(mail: dict[str, Any]) -> dict[str, Any]:
 def config_now(config: dict[str, Any]) -> dict[str, Any]:
     gateway = "stripe_intents" if config["gateway"] == "stripe" else config["gateway"]
     return config | {"gateway": gateway, "passwordLengthMin": 10, "passwordLengthMax": 128}
+
+
+def signed_again(session: dict[str, str], key: str) -> dict[str, str]:
+    """Stands for a new sign-in, with the claims that the recorded answers show."""
+    name, _, cookie = session["Cookie"].partition("=")
+    signed = json.loads(base64.b64decode(cookie))["jwt"].rpartition(".")[0]
+    mac = base64.urlsafe_b64encode(hmac.digest(key.encode(), signed.encode(), "sha256"))
+    token = json.dumps({"jwt": f"{signed}.{mac.decode().rstrip('=')}"}, separators=(",", ":"))
+    return {"Cookie": f"{name}={base64.b64encode(token.encode()).decode()}"}
 
 
 def withheld(ticket: dict[str, Any]) -> dict[str, Any]:

@@ -43,6 +43,7 @@ def serve_fixture(program: Program, name: str,
             yield nodes
     else:
         with program.serve("data", settings) as node:
+            node.wait_until_ready()
             yield [node]
 
 

@@ -28,7 +28,7 @@ def without_tokens(mails):
     return [mail | {"text": re.sub(r"#token=\w+", "#token", mail["text"])} for mail in mails]
 
 
-# Wrong results of release 0.3.0 that docs/operating/upgrading.md lists. Each request must now get
+# Wrong results of release 0.3.0 that CHANGELOG.md lists. Each request must now get
 # the response that was recorded for another one.
 CORRECTED = {(caller, f"GET /shows/$show_draft/{path}"): (caller, "GET /shows/$show_draft")
              for caller in ("stranger", "buyer") for path in ("queue", "waiting-list")}
@@ -70,12 +70,12 @@ def with_sales_page(mail):
     return mail | {"text": mail["text"].replace("/my-tickets", "/sales")}
 
 
-def with_resale_and_test(sales, is_upgrading):
+def with_resale_and_test(sales):
     """The two new columns of sales.csv. Nothing is resold, and all money is the sandbox's."""
     header, *rows = sales.splitlines()
 
     def is_test(row):
-        return "" if is_upgrading or ",held," in row else "no" if ",0,usd," in row else "yes"
+        return "" if ",held," in row else "no" if ",0,usd," in row else "yes"
     lines = [f"{header},resale,test", *(f"{row},no,{is_test(row)}" for row in rows)]
     return "".join(f"{line}\r\n" for line in lines)
 
@@ -101,7 +101,6 @@ def up_to_column_test(sales):
 class Replaying(unittest.TestCase):
     maxDiff = None
     is_mixed = False  # some nodes run the last release, and answer as recorded
-    has_former_nodes = False  # the cluster's version is that of release 0.3.0
 
     def releases(self, name, releases=RELEASES):
         self.assertTrue(releases)
@@ -134,11 +133,9 @@ class Replaying(unittest.TestCase):
             body = response["body"].replace(START, START + END)
             return old | {"response": response | {"body": body}}
         if request[1].endswith("/sales.csv") and response["status"] == 200:
-            body = with_resale_and_test(response["body"], self.has_former_nodes)
-            if not self.has_former_nodes:  # which cannot list a show's paid orders
-                body = with_refunded_sale(request[1], body)
+            body = with_refunded_sale(request[1], with_resale_and_test(response["body"]))
             return old | {"response": response | {"body": body}}
-        if response["status"] < 300 and not self.has_former_nodes:
+        if response["status"] < 300:
             body = self.opening.applied_to(request[1].split()[1], response["body"])
             old = old | {"response": response | {"body": body}}
         if request[:3] == OTHER_NIGHT and response["status"] == 403:
@@ -169,14 +166,13 @@ class Replaying(unittest.TestCase):
                 for path, (was, now) in differences(expected, new, old["varies"]).items()]
 
     def assert_corrected_mail(self, sent):
-        for subject, to, order in [] if self.has_former_nodes else self.late_notices:
+        for subject, to, order in self.late_notices:
             [notice] = [mail for mail in sent if mail["Subject"].startswith(subject)
                         and self.recorded["names"][order] in mail["text"]]
             self.assertRegex(notice["To"], f"^{to}@")
             sent.remove(notice)
-        expected = [old if self.has_former_nodes and without_tokens([new]) == without_tokens([old])
-                    else with_sales_page(with_valid_tickets(with_date_and_venue(old)))
-                    for old, new in zip(self.recorded["mail"], sent, strict=True)]
+        expected = [with_sales_page(with_valid_tickets(with_date_and_venue(old)))
+                    for old in self.recorded["mail"]]
         self.assert_mail(sent, expected)
 
     def assert_mail(self, sent, recorded):
@@ -186,8 +182,7 @@ class Replaying(unittest.TestCase):
         self.assertEqual(sent, expected, self.label)
 
     def replay_mail_and_reads(self, nodes, restored=False):
-        if not self.has_former_nodes:  # which keep the books closed
-            wait_until_opened(nodes[0])
+        wait_until_opened(nodes[0])
         sent = without_test_notices(self.client(nodes[0]).sent_mail(self.program.folder))
         if self.is_0_3:
             self.assert_corrected_mail(sent)
@@ -206,12 +201,11 @@ class Replaying(unittest.TestCase):
         self.assertLess(undone.status, 300, undone.text)
 
     def replay(self, name, members=None):
-        held_back = {"cluster.version_max": "12"} if self.has_former_nodes else {}
-        with serve_fixture(self.program, name, held_back, members) as nodes:
+        with serve_fixture(self.program, name, members=members) as nodes:
             self.replay_mail_and_reads(nodes)
             for old in self.recorded["changes"]:
                 if (old["request"][:2] == USED_RESALE and old["response"]["status"] == 201
-                        and self.is_0_3 and not self.has_former_nodes):
+                        and self.is_0_3):
                     self.undo_check_in_before_refund(nodes[0], old)
                 is_read = old["request"][1].startswith("GET")
                 deadline = time.monotonic() + (TIMEOUT_S if is_read else 0)
@@ -301,13 +295,12 @@ class Mixed(Replaying):
     @needs_raft
     @unittest.skipUnless("USHER_FORMER" in os.environ, "USHER_FORMER is not set")
     def test_nodes_of_this_and_the_last_release_answer_each_other(self):
-        """Replays each recording that the former program can open, at its cluster version."""
+        """Replays the recording of the former program, at its cluster version."""
         binary = Path(os.environ["USHER_FORMER"])
         version = subprocess.check_output([binary, "version"], text=True).split()[1]
-        known = RELEASES[:[release.name for release in RELEASES].index(version) + 1]
+        own = [release for release in RELEASES if release.name == version]
         for former_first in (True, False):
-            for program in self.releases("partial", known):
-                self.has_former_nodes = self.is_0_3
+            for program in self.releases("partial", own):
                 former = FormerProgram(binary, program.folder, program.environment)
                 first, others = (former, program) if former_first else (program, former)
                 self.replay("partial", [first, others, others, others])

@@ -128,20 +128,12 @@ class RecordedShops(OpeningCase):
         self.program.run("verify", "data")
 
     @needs_raft
-    def test_a_cluster_opens_its_books_once_its_version_rises(self):
+    def test_a_cluster_opens_its_books_on_every_node(self):
         self.unpack_market("partial")
-        with serve_fixture(self.program, "partial", {"cluster.version_max": "12"}) as nodes:
-            for node in nodes:
-                self.connect(node)
-                self.assert_totals_as_recorded()
-                for request in [("GET /admin/ledger",),
-                                ("POST /orders/$order_paid/refunds", {"amount": 1}),
-                                ("POST /orders/$order_paid/void", {"reason": "a tout"})]:
-                    self.assertEqual(self.client.send("operator", *request).status, 503, request)
         with serve_fixture(self.program, "partial") as nodes:
             for node in nodes:
                 self.connect(node)
-                eventually("version 13",
+                eventually("the ledger",
                            lambda: self.client.send("operator", "GET /admin/ledger").status == 200)
                 self.assert_opens(node)
         directories = [each.name for each in self.program.folder.glob("node?")]

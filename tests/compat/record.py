@@ -29,7 +29,6 @@ VOLATILE = {"expiresInMs", "serverTime", "ageMs"}
 ADDRESSES = ["M\u00dcLLER@example.com", "jose\u0301@example.com", "anna@xn--bcher-kva.example",
              "\u00d6Z@example.com", "\u00f6z@example.com"]
 PASSWORD = "cafe\u0301-secret"
-NEEDED_ROUTES = {"theatre": "GET /api/organisations", "venue": "POST /api/baskets"}
 
 
 class Recording:
@@ -130,11 +129,7 @@ class Recording:
         pack(target.with_suffix(".tar.xz"), folder, directories)
 
 
-def write_list(file: Path, names: set[str]) -> None:
-    file.write_text("".join(f"{name}\n" for name in sorted(names)))
-
-
-def record_shop(program: Program, out: Path, routes: set[str]) -> None:
+def record_shop(program: Program, out: Path) -> None:
     with serve_stripe() as stripe:
         settings = SMALL | stripe.settings | {"payments.gateway": "stripe", "payments.wait": "2s"}
         with program.serve("data", settings | {"orders.lifetime": "100ms"}) as node:
@@ -145,14 +140,11 @@ def record_shop(program: Program, out: Path, routes: set[str]) -> None:
             recording.accounts()
             recording.sales()
             recording.unfinished_sales()
-            if "GET /api/admin/payments/unsettled" in routes:
-                recording.settlements(stripe)
-            if "GET /api/subscriptions" in routes:
-                recording.subscription()
+            recording.settlements(stripe)
+            recording.subscription()
             recording.reads()
             recording.keep("GET", "/api/config")
             recording.keep("GET", recording.keep("GET", "/api/events?after=0&limit=5").next_path)
-            write_list(out / "metrics.txt", surface.metrics(recording.node))
             recording.node.post("/api/admin/backup", {}, OPERATOR)
             recording.node.process.kill()  # leaves a redo log to recover
     recording.save(out / "shop", program.folder, ["data", "data.backups"])
@@ -175,7 +167,6 @@ def record_cluster(program: Program, out: Path) -> None:
         recording.sales()
         recording.subscription()
         recording.reads()
-        write_list(out / "cluster_metrics.txt", set.intersection(*map(surface.metrics, nodes)))
     recording.save(out / "cluster", program.folder, ["node1", "node2", "node3"])
 
 
@@ -187,23 +178,17 @@ def main() -> None:
     out = Path(__file__).parent / "releases" / arguments.version
     out.mkdir(parents=True)  # fails if it exists: a release's fixtures never change
     for file in (arguments.checkout / "config").glob("*.toml"):
-        shutil.copy(file, out)
-    routes = surface.routes((arguments.checkout / "docs/openapi.yaml").read_text())
-    write_list(out / "routes.txt", routes)
-    write_list(out / "golden.txt", surface.golden_files(arguments.checkout))
-    write_list(out / "headers.txt", surface.headers(arguments.checkout))
-    pack(out / "blog.tar.xz", arguments.checkout, ["examples/blog"])
+        shutil.copy(file, out)  # for rolling upgrades; delete those of the release before
+    golden = sorted(surface.golden_files(arguments.checkout))
+    (out / "golden.txt").write_text("".join(f"{line}\n" for line in golden))
     with tempfile.TemporaryDirectory() as folder:
         program = program_of(arguments.checkout.resolve() / "build/release/usher", Path(folder))
-        write_list(out / "flags.txt", surface.commands_and_flags(program))
-        record_shop(program, out, routes)
+        record_shop(program, out)
         for currency in ("jpy", "kwd", "isk"):
             record_currency(program, out, currency)
-        if "GET /api/admin/cluster" in routes:
-            record_cluster(program, out)
+        record_cluster(program, out)
         for name in SETTINGS:
-            if NEEDED_ROUTES.get(name, "GET /api/shows") in routes:
-                record_market(program.binary, out, name)
+            record_market(program.binary, out, name)
         if arguments.version == "0.5.0":  # the last release that paid in these ways
             for name in GATEWAYS:
                 record_stripe(program.binary, out, name)

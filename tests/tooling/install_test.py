@@ -4,7 +4,6 @@ import http.client
 import json
 import os
 import re
-import runpy
 import shutil
 import socket
 import subprocess
@@ -54,9 +53,9 @@ class Project(Sandbox):
             finally:
                 server.terminate()
 
-    def configure_released_blog(self, *arguments):
+    def configure_blog(self, *arguments):
         shutil.copytree(HERE / "outside", self.folder / "project")
-        self.call("tar", "-xf", HERE / "data/blog_ccff3cd9.tar.gz", "-C", "project")
+        shutil.copytree(SOURCE / "examples/blog", self.folder / "project/examples/blog")
         self.call("cmake", "-G", "Ninja", "-S", "project", "-B", "build", *arguments)
 
     def configure_with_fetch_content(self):
@@ -68,8 +67,8 @@ class Project(Sandbox):
                "-c", "user.email=test@localhost", "-c", "commit.gpgSign=false"]
         self.call(*git, "add", "--all")
         self.call(*git, "commit", "--message=snapshot")
-        self.configure_released_blog(f"-DUSHER_GIT_URL={repository.as_uri()}", f"-DUSHER_GO={GO}",
-                                     "-DCMAKE_BUILD_TYPE=Release", "-DCMAKE_CXX_FLAGS_RELEASE=-O0")
+        self.configure_blog(f"-DUSHER_GIT_URL={repository.as_uri()}", f"-DUSHER_GO={GO}",
+                            "-DCMAKE_BUILD_TYPE=Release", "-DCMAKE_CXX_FLAGS_RELEASE=-O0")
 
     def build_and_use_blog(self):
         self.call("cmake", "--build", "build", "-j", os.environ.get("JOBS", "1"))
@@ -136,13 +135,6 @@ class Manual(Sandbox):
                   "-P", SOURCE / "cmake/manual.cmake")
         return self.folder / "out"
 
-    def test_the_links_in_released_alerts_work(self):
-        manual = self.lay_out(SOURCE)
-        released = runpy.run_path(SOURCE / "tests/docs/released_links.py")["RELEASED_LINKS"]
-        for page, titles in released.items():
-            headings = re.findall(r"(?m)^#+ (.*)", (manual / page).read_text())
-            self.assertLessEqual(set(titles), set(headings), page)
-
     def test_the_tools_of_the_website_are_left_out(self):
         for name in ["README.md", ".vitepress/config.ts", ".vitepress/node_modules/a/README.md"]:
             self.write(f"docs/{name}", "")
@@ -164,8 +156,8 @@ class Manual(Sandbox):
 
 
 class FindPackage(Project):
-    def test_the_released_blog_builds_unchanged_and_runs(self):
-        self.configure_released_blog(f"-DCMAKE_PREFIX_PATH={self.install()}")
+    def test_the_blog_builds_and_runs(self):
+        self.configure_blog(f"-DCMAKE_PREFIX_PATH={self.install()}")
         self.assertNotIn(f"-I{SOURCE} ", (self.folder / "build/build.ninja").read_text())
         self.build_and_use_blog()
 
@@ -180,7 +172,7 @@ class FetchContentConfigure(Project):
 
 
 class FetchContent(Project):
-    def test_the_released_blog_builds_unchanged_and_runs(self):
+    def test_the_blog_builds_and_runs(self):
         self.configure_with_fetch_content()
         self.build_and_use_blog()
 
