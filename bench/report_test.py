@@ -7,10 +7,8 @@ from pathlib import Path
 
 sys.dont_write_bytecode = True
 HERE = Path(__file__).parent
-sys.path[:0] = [str(HERE), str(HERE / "lab")]
+sys.path[:0] = [str(HERE)]
 
-import report as lab  # noqa: E402
-from experiments import BY_NAME  # noqa: E402
 from harness import machine, svg  # noqa: E402
 from harness.report import Results, stolen_line  # noqa: E402
 from harness.statistics import interval, is_different, ratios  # noqa: E402
@@ -96,27 +94,6 @@ class Plots(unittest.TestCase):
     def test_a_log_axis_around_one_power_of_ten_has_several_numbers(self) -> None:
         plot = svg.lines("title", "subtitle", "x", "y", {"a": [(1, 30), (2, 600)]}, log_y=True)
         self.assertEqual(re.findall(r">(\d\d+)</text>", plot), ["50", "100", "200", "500"])
-
-
-class LabPlots(unittest.TestCase):
-    @staticmethod
-    def plot(experiment: str, kind: str, strategies: list[str], rounds: int) -> str:
-        rows = [{"experiment": experiment, "strategy": strategy, BY_NAME[experiment].column: "2",
-                 "correct": "True", "others_share": "0", "stolen_share": "0",
-                 "calls_per_second": str(1000 * number), "served_per_second": str(10 * number)}
-                for strategy in strategies for number in range(1, rounds + 1)]
-        return lab.plot(lab.Results(rows), BY_NAME[experiment], kind)
-
-    def test_a_strategy_keeps_its_colour(self) -> None:
-        for experiment, strategies in (("hot", ["mutex"]), ("orders", ["erlang", "mutex"])):
-            plot = self.plot(experiment, "throughput", strategies, rounds=6)
-            self.assertEqual(re.findall(r"stroke: (#\w+); stroke-width: 1.5", plot)[-1], "#2ca02c")
-            self.assertIn("medians with 95 % intervals;", plot)
-
-    def test_five_rounds_of_orders_show_the_range_of_served_clients(self) -> None:
-        plot = self.plot("orders", "served", ["mutex"], rounds=5)
-        self.assertIn("medians with ranges;", plot)
-        self.assertEqual(re.findall(r">(\d\d+)</text>", plot), ["10", "20", "50"])
 
 
 if __name__ == "__main__":

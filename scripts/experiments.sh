@@ -61,11 +61,8 @@ chaos() {
 }
 
 lab() {
-  if [ "${1:-}" = on-sale ]; then
-    shift
-    asks_for_help "$@" || { need build bench lab && build release --target usher-lab-on-sale >&2; }
-    exec_there "$PWD/bench/lab/on_sale/run" "$@"
-  fi
-  asks_for_help "$@" || { need build bench lab && build release --target usher-lab >&2; }
-  exec_there "$PWD/bench/lab/matrix" "$@"
+  [ "${1:-}" = on-sale ] || asks_for_help "$@" || die "the lab's experiment is ./dev lab on-sale"
+  [ "${1:-}" != on-sale ] || shift
+  asks_for_help "$@" || { need build bench lab && build release --target usher-lab-on-sale >&2; }
+  exec_there "$PWD/bench/lab/on_sale/run" "$@"
 }

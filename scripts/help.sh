@@ -66,8 +66,6 @@ Paths in ARGS are relative to your directory; ./data and ./build are in the repo
   lab on-sale [ARGS]
                     compare actors, locks and the shop's allocator in a seated on-sale (nine
                     minutes): --threads 2, --rounds 3, --out DIR, --help
-  lab [ARGS]        deprecated: the matrix of usher-lab's strategies (twelve minutes):
-                    --experiments skew,hold, --smoke --out DIR, --help, ...
   e2e [ARGS]        test the web page in headless Chromium; ARGS go to vitest: -t 'race', ...
   screenshots       capture every page in both themes and two widths into web/screenshots;
                     SHOTS=list,sell selects pages, and SHOTS=readme retakes the README's pictures
