@@ -12,7 +12,7 @@ export const searchOptions = {
   /** Pages that say what to do come before the reference, and that comes before the internals. */
   boostDocument: (url: string): number => {
     if (/^\/(concepts|guides\/|operating\/(recovery|runbook))/.test(url)) return 3;
-    if (/^\/operating\/(?!upgrading-earlier)/.test(url)) return 1.5;
+    if (url.startsWith('/operating/')) return 1.5;
     return url.startsWith('/reference/') ? 1 : 0.5;
   },
 };

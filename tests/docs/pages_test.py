@@ -5,8 +5,6 @@ import re
 import unittest
 from pathlib import Path
 
-from released_links import RELEASED_LINKS
-
 ROOT = Path(__file__).resolve().parents[2]
 DOCS = ROOT / "docs"
 PARTS = ["guides", "operating", "reference", "internals"]
@@ -64,7 +62,7 @@ class Manual(unittest.TestCase):
                 reached.add(page)
                 pending += [target for target, _ in links(page)]
         manual = {page for page in self.pages if page.is_relative_to(DOCS)}
-        self.assertEqual(manual - reached, {DOCS / moved for moved in RELEASED_LINKS})
+        self.assertEqual(manual - reached, set())
 
     def test_the_index_lists_every_page_of_the_four_parts(self):
         listed = {target for target, _ in links(DOCS / "README.md")}
@@ -101,12 +99,6 @@ class Manual(unittest.TestCase):
         self.assertTrue(cited)
         for page, heading in cited:
             self.assertIn(heading, ["", *headings(ROOT / page)])
-
-    def test_the_links_in_released_alerts_lead_on_to_the_moved_pages(self):
-        for page, titles in RELEASED_LINKS.items():
-            self.assertLessEqual(set(titles), set(headings(DOCS / page)), page)
-            moved, = DOCS.glob(f"*/{page}")
-            self.assertIn((moved, ""), links(DOCS / page))
 
     def test_the_symptoms_in_the_runbook_are_real_messages_and_alerts(self):
         sources = [file for file in files(".cpp", ".hpp", "alerts.yml")

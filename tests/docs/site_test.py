@@ -3,8 +3,7 @@ import unittest
 from html.parser import HTMLParser
 from urllib.parse import unquote, urljoin, urlsplit
 
-from pages_test import ROOT, anchor_of
-from released_links import RELEASED_LINKS
+from pages_test import ROOT
 
 SITE = ROOT / "build/docs/site"
 
@@ -41,11 +40,6 @@ class Site(unittest.TestCase):
         self.assertIn(("/README.html", "/ARCHITECTURE.html#guarantees"), links)
         self.assertIn(("/operating/operations.html", "/usher.toml.html"), links)
         self.assertEqual([link for link in links if not self.exists(link[1])], [])
-
-    def test_the_links_in_released_alerts_work(self):
-        urls = [f"/{page.removesuffix('.md')}.html#{anchor_of(title)}"
-                for page, titles in RELEASED_LINKS.items() for title in ["", *titles]]
-        self.assertEqual([url for url in urls if not self.exists(url)], [])
 
 
 if __name__ == "__main__":
