@@ -1,6 +1,7 @@
 #include "actors/market/invoices/printed_document.hpp"
 
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "actors/market/domain/sales/order_number.hpp"
@@ -123,7 +124,7 @@ PrintedDocument printed(const Document& document, const Currency& currency,
     std::int64_t tax = line.parts.tax.minor;
     for (; document.due && next != document.lines.end() && reads_as(*next, line); ++next, ++count)
       tax += next->parts.tax.minor;
-    std::string text = std::to_string(count) + " × " + line_text(line.text, language);
+    std::string text = std::format("{} × {}", count, line_text(line.text, language));
     if (!has_one_rate) text += '\n' + rate_text(document.tax_rate_of(line));
     if (line.parts.discount != Money{})
       text += '\n' + say("After a discount of {text}", amount(count * line.parts.discount.minor));

@@ -1,10 +1,6 @@
 #include "actors/market/ledger/books.hpp"
 
-#include <algorithm>
-
 #include "actors/market/core/answers.hpp"
-#include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
@@ -21,14 +17,8 @@ namespace {
 
 constexpr std::size_t orders_at_once = 64;
 
-Task<Seen<Order>> open_books(Invocation call, OrderId id) {
-  const auto order = co_await call.market.orders.get(id, call.deadline());
-  if (has_books(*order.state)) co_return order;
-  co_return co_await clear_order(call.market, order.state->clearer(), id, call.deadline());
-}
-
 Task<Seen<Order>> instruct(Invocation call, OrderId id, Order::Instruction instruction) {
-  co_await open_books(call, id);
+  co_await open_order_books(call, id);
   const Order::Command command = Order::Instruct{instruction};
   co_return co_await call.market.orders.ask(id, command, call.ask_options());
 }
@@ -63,14 +53,12 @@ Task<Seen<Order>> sync_order(Invocation call, PaymentLocation payment, SyncTopic
 
 Task<Seen<Order>> instruct_order(Invocation call, OrderId order, Order::Instruction instruction) {
   if (!call.caller.is_operator) co_return rejected_as(Rejection::not_owner);
-  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
   co_await require_reconciled(call);
   co_return co_await book_cases::instruct(call, order, instruction);
 }
 
 Task<std::size_t> instruct_show(Invocation call, ShowId show, Order::Instruction instruction) {
   if (!call.caller.is_operator) co_return rejected_as(Rejection::not_owner);
-  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
   co_await require_reconciled(call);
   std::size_t changed = 0;
   PageRequest wanted{book_cases::orders_at_once, {}, "ledger"};
@@ -86,36 +74,10 @@ Task<std::size_t> instruct_show(Invocation call, ShowId show, Order::Instruction
   co_return changed;
 }
 
-Task<std::size_t> open_old_books(Invocation call) {
-  for (std::size_t opened = 0;;) {
-    const auto ids = co_await call.market.ledger.unopened_orders(book_cases::orders_at_once);
-    if (ids.empty()) co_return opened;
-    std::vector<Task<Seen<Order>>> tasks;
-    for (const OrderId& id : ids) tasks.push_back(book_cases::open_books(call, id));
-    opened += co_await usher::all_of(std::move(tasks));
-  }
-}
-
-Task<> review_unpaid_resales(Invocation call) {
-  using enum LedgerAccount;
-  const auto months = co_await call.market.ledger.months_of(std::nullopt);
-  const auto has_posted = [&](LedgerAccount account) {
-    return std::ranges::any_of(months, [account](const MonthTotals& month) {
-      return Balances{month.sales}[account] != 0;
-    });
-  };
-  // Only a shop that has sold both with and without payouts is searched.
-  if (!has_posted(takings) || !(has_posted(held) || has_posted(payable) || has_posted(transfers)))
-    co_return {};
-  PageRequest wanted{book_cases::orders_at_once, {}, "unpaid resales"};
-  do {
-    const auto page = co_await call.market.payments.all_orders(wanted);
-    for (const OrderRow& row : page.rows)
-      if (lacks_payout(row.state))
-        co_await clear_order(call.market, row.state.clearer(), row.id, call.deadline());
-    wanted.after = page.next;
-  } while (wanted.after);
-  co_return {};
+Task<Seen<Order>> open_order_books(Invocation call, OrderId id) {
+  const auto order = co_await call.market.orders.get(id, call.deadline());
+  if (has_books(*order.state)) co_return order;
+  co_return co_await clear_order(call.market, order.state->clearer(), id, call.deadline());
 }
 
 }  // namespace usher

@@ -22,11 +22,7 @@ Task<Seen<Order>> sync_order(Invocation call, PaymentLocation payment, SyncTopic
 Task<Seen<Order>> instruct_order(Invocation call, OrderId order, Order::Instruction instruction);
 Task<std::size_t> instruct_show(Invocation call, ShowId show, Order::Instruction instruction);
 
-// Opens the books of the orders that an earlier release took money for. It can be interrupted.
-// Answers with their number.
-Task<std::size_t> open_old_books(Invocation call);
-
-// Holds the proceeds of each resale that lacks_payout(), and lists it for the operator's review.
-Task<> review_unpaid_resales(Invocation call);
+// Opens the order's books, unless it has them already.
+Task<Seen<Order>> open_order_books(Invocation call, OrderId id);
 
 }  // namespace usher

@@ -6,7 +6,6 @@
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/backup_time.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
@@ -233,12 +232,6 @@ std::vector<MonthTotals> merged(const std::vector<MonthTotals>& rows) {
   return found;
 }
 
-template <class Query>
-Task<Page<typename Query::Item>> run(RemoteQueries& queries, const Readers& node, Query query) {
-  if (!all_nodes_read_release_0_4()) return answered<Page<typename Query::Item>>(awaits_upgrade());
-  return read_list(queries, node, std::move(query));
-}
-
 }  // namespace
 }  // namespace ledger_query
 
@@ -255,13 +248,12 @@ LedgerService::LedgerService(RemoteQueries& queries, RunningTotals& totals, Paym
 
 Task<std::vector<MonthTotals>> LedgerService::months_of(std::optional<UserId> payee) const {
   const ledger_query::Months query{std::move(payee)};
-  const auto page = co_await ledger_query::run(queries_, *readers_, query);
+  const auto page = co_await read_list(queries_, *readers_, query);
   co_return ledger_query::merged(page.rows);
 }
 
 Task<std::vector<MonthTotals>> LedgerService::local_months_of(std::optional<UserId> payee,
                                                               std::string zone) const {
-  if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
   const ledger_query::LocalMonths query{std::move(payee), std::move(zone)};
   const auto page = co_await read_list(queries_, *readers_, query);
   co_return ledger_query::merged(page.rows);
@@ -269,7 +261,6 @@ Task<std::vector<MonthTotals>> LedgerService::local_months_of(std::optional<User
 
 Task<std::vector<SalesBucket>> LedgerService::recent_sales_of(UserId payee,
                                                               std::vector<TimeMs> starts) const {
-  if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
   const ledger_query::RecentSales query{std::move(payee), starts};
   const auto page = co_await read_list(queries_, *readers_, query);
   std::vector<SalesBucket> sums;
@@ -290,7 +281,7 @@ Task<std::vector<PayeeBalance>> LedgerService::unpaid_payees() const {
   std::vector<PayeeBalance> found;
   ledger_query::UnpaidPayees query{books_of(gateway_.mode()), {}, page_payees};
   for (;;) {
-    const auto page = co_await ledger_query::run(queries_, *readers_, query);
+    const auto page = co_await read_list(queries_, *readers_, query);
     if (page.rows.empty()) co_return found;
     std::map<UserId, Balances> sums;
     for (const PayeeBalance& row : page.rows) {
@@ -307,51 +298,45 @@ Task<std::vector<PayeeBalance>> LedgerService::unpaid_payees() const {
 }
 
 Task<std::vector<OrderId>> LedgerService::unopened_orders(std::size_t limit) const {
-  return rows_only(ledger_query::run(queries_, *readers_, ledger_query::UnopenedOrders{limit}));
+  return rows_only(read_list(queries_, *readers_, ledger_query::UnopenedOrders{limit}));
 }
 
 Task<Page<AggregateRow<Seller>>> LedgerService::open_steps(PageRequest page) const {
-  return ledger_query::run(queries_, *readers_, ledger_query::OpenSteps{std::move(page)});
+  return read_list(queries_, *readers_, ledger_query::OpenSteps{std::move(page)});
 }
 
 Task<Page<OrderRow>> LedgerService::orders_in(MoneyList list, UserId payee,
                                               PageRequest page) const {
-  if (list >= MoneyList::reserved && !all_nodes_read_release_0_5())
-    return answered<Page<OrderRow>>(Page<OrderRow>{});
-  return ledger_query::run(queries_, *readers_,
-                           ledger_query::OrdersIn{list, std::move(payee), std::move(page)});
+  return read_list(queries_, *readers_,
+                   ledger_query::OrdersIn{list, std::move(payee), std::move(page)});
 }
 
 Task<Page<OrderRow>> LedgerService::paid_orders_of(ShowId show, PageRequest page) const {
-  return ledger_query::run(queries_, *readers_, ledger_query::ShowOrders{show, std::move(page)});
+  return read_list(queries_, *readers_, ledger_query::ShowOrders{show, std::move(page)});
 }
 
 Task<LedgerPart> LedgerService::read(ShardNumber shard, Offset from, LedgerScope scope) const {
-  using ledger_query::Lines, ledger_query::run;
-  if (scope == LedgerScope::venue && !all_nodes_read_release_0_5()) co_return awaits_upgrade();
+  using ledger_query::Lines;
   auto reading = scope == LedgerScope::venue
-                     ? run(queries_, *readers_, Lines<LedgerScope::venue>{shard, from})
-                     : run(queries_, *readers_, Lines<LedgerScope::ledger>{shard, from});
+                     ? read_list(queries_, *readers_, Lines<LedgerScope::venue>{shard, from})
+                     : read_list(queries_, *readers_, Lines<LedgerScope::ledger>{shard, from});
   auto page = co_await std::move(reading);
   if (page.rows.empty()) co_return failed_with(Failure::unavailable);
   co_return std::move(page.rows.front());
 }
 
 Task<Seen<Seller>> LedgerService::get_payee(UserId payee, TimeMs deadline) const {
-  if (!all_nodes_read_release_0_4()) return answered<Seen<Seller>>(awaits_upgrade());
   return read_aggregate<Seller>(queries_.door(), {std::move(payee.text)}, deadline);
 }
 
 Task<Seen<Seller>> LedgerService::ask_payee(UserId payee, Seller::Command command,
                                             AskOptions options) const {
-  if (!all_nodes_read(command)) return answered<Seen<Seller>>(awaits_upgrade());
   return ask_aggregate<Seller>(queries_.door(), {std::move(payee.text)}, std::move(command),
                                options);
 }
 
 // A restore marks a treasury that exists. An older backup has none, and only its epochs tell.
 Task<Seen<Treasury>> LedgerService::treasury(TimeMs deadline) const {
-  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
   const auto open = [this, deadline](std::optional<TimeMs> backup_end) {
     return ask_treasury(Treasury::Open{started_at_, backup_end}, {deadline, std::nullopt});
   };
@@ -366,13 +351,12 @@ Task<Seen<Treasury>> LedgerService::treasury(TimeMs deadline) const {
   if (newest == 0) co_return failed_with(Failure::unavailable);  // it has no replica yet
   if (newest < epochs_after_loss) co_return co_await open(std::nullopt);
   const ledger_query::BackupTimes query;
-  const auto backup_times = co_await ledger_query::run(queries_, *readers_, query);
+  const auto backup_times = co_await read_list(queries_, *readers_, query);
   co_return co_await open(std::ranges::max(backup_times.rows));
 }
 
 Task<Seen<Treasury>> LedgerService::ask_treasury(Treasury::Command command,
                                                  AskOptions options) const {
-  if (!all_nodes_read(command)) return answered<Seen<Treasury>>(awaits_upgrade());
   return ask_aggregate<Treasury>(queries_.door(), the_treasury, std::move(command), options);
 }
 

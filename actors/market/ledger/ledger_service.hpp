@@ -1,5 +1,5 @@
 // Reads the ledger, and reaches the aggregates that keep it beside the orders. Tasks behave as
-// in market.hpp. Below cluster version 13 every call is refused as awaiting the upgrade.
+// in market.hpp.
 #pragma once
 
 #include <optional>
@@ -27,10 +27,10 @@ class LedgerService {
 
   // Of the whole shop without a payee. One row for each month and mode, oldest first.
   Task<std::vector<MonthTotals>> months_of(std::optional<UserId> payee) const;
-  // The same in a time zone, with the entries of a venue's books. It needs cluster version 14.
+  // The same in a time zone, with the entries of a venue's books.
   Task<std::vector<MonthTotals>> local_months_of(std::optional<UserId> payee,
                                                  std::string zone) const;
-  // One bucket for each start, as ShardTotals::recent_sales_of(). It needs cluster version 14.
+  // One bucket for each start, as ShardTotals::recent_sales_of().
   Task<std::vector<SalesBucket>> recent_sales_of(UserId payee, std::vector<TimeMs> starts) const;
   // The payees who have a payable or a receivable balance, in the order of their ids.
   Task<std::vector<PayeeBalance>> unpaid_payees() const;

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/restore_wait.hpp"
@@ -233,7 +232,6 @@ Task<Seen<Seller>> record_transfers(Invocation call, UserId payee) {
 
 Task<> settle_with(Invocation call, UserId payee, bool is_asked) {
   if (!call.market.ledger.gateway().admin()) co_return {};
-  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
   co_await require_reconciled(call);
   co_return co_await payouts::take_steps(call, payee, is_asked);
 }

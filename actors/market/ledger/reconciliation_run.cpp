@@ -93,7 +93,7 @@ class Run {
     auto ran = read_restore().and_then([this] { return read_both_sides(); });
     if (ran && restore_) ran = recover_lost_payments();
     if (ran) ran = repair_orders();
-    if (ran && has_ledger_) ran = reconcile_payouts_and_costs();
+    if (ran) ran = reconcile_payouts_and_costs();
     if (ran && restore_) ran = finish_restore();
     return ran;
   }
@@ -162,7 +162,6 @@ class Run {
   }
 
   Step<void> read_restore() {
-    if (!has_ledger_) return {};
     const auto treasury = await_task<Seen<Treasury>>(
         "read the ledger", [&] { return market_.ledger.treasury(call().deadline()); });
     if (!treasury) return std::unexpected{treasury.error()};
@@ -349,8 +348,7 @@ class Run {
       zone = await_task<std::string>("read the shop's time zone",
                                      [&] { return seller_zone(call(), {}); });
     if (!zone) return std::unexpected{zone.error()};
-    for (auto& costs : costs_to_record(posted_costs_, ledger_->costs_by_day(known, *zone))) {
-      if (!all_nodes_read_release_0_5()) costs.paid_out.reset();
+    for (const auto& costs : costs_to_record(posted_costs_, ledger_->costs_by_day(known, *zone))) {
       if (costs.category && !all_nodes_read_release_0_6()) continue;
       if (auto told = tell_treasury(Treasury::RecordCosts{costs}); !told) return told;
     }
@@ -421,7 +419,6 @@ class Run {
 
   const ReconciliationRun& run_;
   Market& market_;
-  const bool has_ledger_ = all_nodes_read_release_0_4();
   ReconciliationStatus status_;
   std::vector<Treasury::DayCosts> posted_costs_;
   std::optional<RestoreTimes> restore_;

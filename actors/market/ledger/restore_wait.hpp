@@ -7,7 +7,7 @@
 namespace usher {
 
 // Rejected as awaits_reconciliation from a restore until a reconciliation has caught up.
-// A shop with the sandbox gateway never waits, and nor does a cluster that has no ledger yet.
+// A shop with the sandbox gateway never waits.
 Task<> require_reconciled(Invocation call);
 
 }  // namespace usher

@@ -7,12 +7,11 @@
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
-#include "actors/market/core/upgrade.hpp"
+#include "actors/market/migration/missed_edits.hpp"
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/search/query.hpp"
 #include "actors/market/search/show_entry.hpp"
 #include "actors/market/shows/local_time.hpp"
-#include "actors/market/shows/missed_edits.hpp"
 #include "actors/market/shows/recent_shows.hpp"
 #include "actors/market/shows/show_hosting.hpp"
 #include "actors/runtime/projections/view_page.hpp"
@@ -311,24 +310,19 @@ ShowService::ShowService(RemoteQueries& queries, const ListReaders& readers)
 }
 
 Task<Seen<Show>> ShowService::ask(ShowId id, Show::Command command, AskOptions options) const {
-  if (!all_nodes_read_shows() || !all_nodes_read(command))
-    return answered<Seen<Show>>(awaits_upgrade());
-  if (all_nodes_read_release_0_4()) {
-    if (auto* edit = std::get_if<Show::Edit>(&command)) edit->follows_up = true;
-    if (auto* move = std::get_if<Show::MoveTo>(&command)) move->follows_up = true;
-  }
-  if (auto* edit = std::get_if<Show::Edit>(&command); edit && all_nodes_read_release_0_5())
+  if (auto* edit = std::get_if<Show::Edit>(&command)) {
+    edit->follows_up = true;
     edit->notes_move = true;
+  }
+  if (auto* move = std::get_if<Show::MoveTo>(&command)) move->follows_up = true;
   return remembering(id, ask_aggregate<Show>(queries_.door(), id, std::move(command), options));
 }
 
 Task<Seen<Show>> ShowService::get(ShowId id, TimeMs deadline) const {
-  if (!all_nodes_read_shows()) return answered<Seen<Show>>(failed_with(Failure::unavailable));
   return read_aggregate<Show>(queries_.door(), id, deadline);
 }
 
 Task<Seen<Show>> ShowService::get_recent(ShowId id, TimeMs deadline) const {
-  if (!all_nodes_read_shows()) co_return failed_with(Failure::unavailable);
   auto show = co_await attempt(
       read_recent_aggregate<Show>(queries_.door(), id, RecentShows::age_ms_max, deadline));
   if (show && show->state->stage == Show::Stage::published) co_return show;
@@ -385,7 +379,6 @@ Task<Page<ShowRow>> ShowService::oldest_shows_of(UserId seller, std::size_t limi
 }
 
 Task<Page<ShowRow>> ShowService::dates_of(DateFilter filter, PageRequest page) const {
-  if (!all_nodes_read_release_0_5()) return answered<Page<ShowRow>>(awaits_upgrade());
   return read_list(queries_, readers_, show_query::Dates{std::move(filter), std::move(page)});
 }
 

@@ -70,8 +70,7 @@ class ShowService {
   Task<Page<ShowRow>> shows_of(UserId seller, PageRequest page) const;
   // Oldest first. Below cluster version 15, they are the oldest of the newest `limit`.
   Task<Page<ShowRow>> oldest_shows_of(UserId seller, std::size_t limit) const;
-  // By start, without descriptions. It reads all of the seller's shows, and needs cluster
-  // version 14.
+  // By start, without descriptions. It reads all of the seller's shows.
   Task<Page<ShowRow>> dates_of(DateFilter filter, PageRequest page) const;
   // The tickets that were ever held, by place.
   Task<Page<TicketRow>> tickets_of(ShowId id, PageRequest page) const;

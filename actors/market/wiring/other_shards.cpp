@@ -3,10 +3,10 @@
 #include <variant>
 #include <vector>
 
-#include "actors/market/accounts/account_rewrite.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/subscription_lists.hpp"
 #include "actors/market/events/subscription_log.hpp"
+#include "actors/market/migration/account_rewrite.hpp"
 #include "actors/market/wiring/all_aggregates.hpp"
 #include "actors/market/wiring/restored_shop.hpp"
 #include "actors/runtime/projections/offline.hpp"

@@ -1,5 +1,6 @@
 // When the running totals load, write and delete their checkpoints.
 #include <algorithm>
+#include <format>
 #include <limits>
 
 #include "actors/market/core/codec.hpp"
@@ -62,7 +63,7 @@ void discard(const std::filesystem::path& file, Part& part) {
 
 std::filesystem::path RunningTotals::file_of(ShardNumber shard, Reading part) const {
   if (folder_.empty()) return {};
-  return folder_ / (std::to_string(shard) + (part == Reading::books ? ".books" : ".names"));
+  return folder_ / std::format("{}.{}", shard, part == Reading::books ? "books" : "names");
 }
 
 Answered<void> RunningTotals::resume(ShardNumber shard, Followed& followed, Reading reading) const {
@@ -92,8 +93,7 @@ RunningTotals::Saved RunningTotals::save(ShardNumber shard, Saving saving) {
 
   auto saved = catch_up(shard, followed, Reading::books, records_per_save_max);
   if (saved) saved = stored_totals::store(books, followed.books, saving == Saving::changed);
-  // Release 0.4.0 would not erase the names, so they are not stored while a node can go back to it.
-  if (saved && all_nodes_read_release_0_5()) {
+  if (saved) {
     saved = catch_up(shard, followed, Reading::names, records_per_save_max);
     const Offset stored_next = followed.names.stored_next;
     const bool has_erased_name = stored_next > 0 && followed.last_erasure >= stored_next;
@@ -106,8 +106,7 @@ RunningTotals::Saved RunningTotals::save(ShardNumber shard, Saving saving) {
   // A file of names that cannot be kept up to date may contain an erased one.
   if (erases) {
     remove_unfinished_checkpoint(names);
-    if (!saved || followed.names.stored_next == 0 || !all_nodes_read_release_0_5())
-      stored_totals::discard(names, followed.names);
+    if (!saved || followed.names.stored_next == 0) stored_totals::discard(names, followed.names);
   }
   if (journal_.holds(shard)) return saved ? Saved::done : Saved::failed;
   stored_totals::discard(books, followed.books);

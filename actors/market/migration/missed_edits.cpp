@@ -1,4 +1,4 @@
-#include "actors/market/shows/missed_edits.hpp"
+#include "actors/market/migration/missed_edits.hpp"
 
 #include "actors/market/core/rows.hpp"
 #include "actors/market/core/shard_reads.hpp"
@@ -27,7 +27,7 @@ void note_change(std::optional<Show::CatchUp>& missed, const Show::State& before
 
 Answered<std::optional<Show::CatchUp>> missed_by(const Journal& journal, const ShowRow& show) {
   std::optional<Show::CatchUp> missed;
-  if (show.state.origin) return missed;  // productions need version 13
+  if (show.state.origin) return missed;  // a production's dates have always had follow-ups
   const ShardSet own{ShardMap{journal.shard_count()}.shard_of(show.id.slot())};
   RowQuery query{static_cast<std::uint8_t>(View::tickets_by_show), show_prefix(show.id), {}};
   query.shards = &own;

@@ -1,5 +1,5 @@
-// Below cluster version 13, a change of a show starts no follow-up, so its tickets and their
-// holders miss it. The show's history tells which changes those are.
+// Before release 0.4.0, a change of a show started no follow-up, so its tickets and their holders
+// missed it. The show's history tells which changes those are.
 #pragma once
 
 #include "actors/market/core/answers.hpp"

@@ -1,4 +1,4 @@
-#include "actors/market/accounts/account_rewrite.hpp"
+#include "actors/market/migration/account_rewrite.hpp"
 
 #include "actors/market/accounts/address_streams.hpp"
 #include "actors/market/core/codec.hpp"
