@@ -5,21 +5,26 @@
 #include <mutex>
 #include <optional>
 
-#include "actors/market/admission/missed_takedowns.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/ledger/books.hpp"
+#include "actors/market/invoices/issuing.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/payouts.hpp"
+#include "actors/market/migration/migration.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
-#include "actors/market/shows/missed_edits.hpp"
 #include "base/log/log.hpp"
 #include "server/ledger_figures.hpp"
 #include "server/settings.hpp"
 
 namespace usher::cli {
+namespace bookkeeper {
+namespace {
 
-struct Bookkeeper::Work {
-  Work(Market& market, const Config& config)
+bool has_passed(const std::optional<JobTime>& since, DurationMs ms, JobTime now) {
+  return !since || now - *since >= std::chrono::milliseconds{ms};
+}
+
+struct State {
+  State(Market& market, const Config& config)
       : call{market, Principal::the_operator(), config.actors.ask_deadline_ms},
         gateway_step_ms(std::max(config.payments.wait_ms, call.step_ms)),
         currency(currency_of(config)),
@@ -34,20 +39,14 @@ struct Bookkeeper::Work {
   const bool has_payees;             // also those from before Connect was switched off
   const DurationMs payout_every_ms;  // 0: never
 
-  std::atomic<bool> is_running{false};
-  std::atomic<bool> is_stopped{false};
-  std::atomic<bool> is_payout_due{false};  // until a round gets as far as the payouts
-  std::atomic<std::uint64_t> rounds{0};    // that have ended
-  std::atomic<std::uint64_t> failures{0};
-  std::atomic<std::uint64_t> failures_in_row{0};
-  std::atomic<std::size_t> refused_payees{0};
-  std::atomic<int> catch_ups{0};  // that have succeeded
-  std::atomic<bool> is_venue_noted{false};
-  // Only look() uses these three.
-  std::optional<Time> took_charge;
-  std::optional<Time> round_began;
-  std::optional<Time> payout_fell_due;
+  // Only rounds use these, and they do not overlap.
+  bool is_venue_noted = false;
+  bool is_payout_due = false;  // until a round gets as far as the payouts
+  int searches = 0;            // of the migration, that have succeeded
+  std::optional<JobTime> took_charge;
+  std::optional<JobTime> payout_fell_due;
 
+  std::atomic<std::size_t> refused_payees{0};
   std::mutex mutex;  // guards the member below
   LedgerFigures figures;
 
@@ -56,122 +55,114 @@ struct Bookkeeper::Work {
     figures = read;
   }
 
-  [[nodiscard]] DurationMs pause_ms() const {
-    const DurationMs usual = failures_in_row > 0 ? retry_after_ms : round_every_ms;
-    return payout_every_ms == 0 ? usual : std::min(usual, payout_every_ms);
+  void advance_to(JobTime now) {
+    if (!took_charge) took_charge = now;
+    if (payout_every_ms == 0 || !has_passed(payout_fell_due, payout_every_ms, now)) return;
+    payout_fell_due = now;
+    is_payout_due = true;
   }
 
-  // Whether all that earlier releases have missed is under way now.
-  static Task<bool> catch_up(Invocation call) {
-    const auto shows = co_await attempt(catch_up_shows(call));
-    const auto takedowns = co_await attempt(tell_of_missed_takedowns(call));
-    const auto resales = co_await attempt(review_unpaid_resales(call));
-    co_return shows.has_value() && takedowns.has_value() && resales.has_value();
-  }
-
-  // Whether all steps succeeded. An order that cannot be opened does not stop the payouts.
-  static Task<bool> run_round(std::shared_ptr<Work> work, bool was_restored, bool catches_up) {
-    bool is_done = true;
-    if (!work->is_venue_noted && all_nodes_read_release_0_6()) {
-      const Market& market = work->call.market;
-      const auto noted = co_await attempt(
-          market.ledger.note_venue(market.rules.is_venue, work->call.ask_options()));
-      work->is_venue_noted = is_done = noted.has_value();
-    }
-    auto read = co_await attempt(read_ledger_figures(work->call, work->limit, was_restored));
-    if (!read) co_return false;
-    work->show(*read);
-    if (catches_up && !work->is_stopped) {
-      const bool has_caught_up = (co_await attempt(catch_up(work->call))).value_or(false);
-      if (has_caught_up) ++work->catch_ups;
-      is_done = is_done && has_caught_up;
-    }
-    const bool opens = read->unopened > 0;
-    if (opens && !work->is_stopped) {
-      const auto opened = co_await attempt(open_old_books(work->call));
-      if (opened) log::info("opened the books of earlier orders", {{"orders", *opened}});
-      is_done = is_done && opened;
-    }
-    const bool settles = !read->awaits_reconciliation && work->is_payout_due.exchange(false);
-    if (settles && !work->is_stopped) {
-      Invocation patient = work->call;
-      patient.step_ms = work->gateway_step_ms;
-      const auto settled = co_await attempt(settle_with_all(patient));
-      if (!settled && !work->is_stopped)
-        log::warn("a payout run did not finish; the next one continues it");
-      is_done = is_done && settled;
-    }
-    if (work->has_payees && !work->is_stopped) {
-      const auto refused = co_await attempt(count_refused_payees(work->call));
-      if (refused) work->refused_payees = *refused;
-      is_done = is_done && refused;
-    }
-    if ((!opens && !settles) || work->is_stopped) co_return is_done;
-    read = co_await attempt(read_ledger_figures(work->call, work->limit, was_restored));
-    if (read) work->show(*read);
-    co_return is_done&& read;
-  }
-
-  void finish_round(bool is_done) {
-    // One failure is normal while the leaders of shards change.
-    constexpr std::uint64_t warned_in_row = 3;
-    if (is_done) {
-      failures_in_row = 0;
-    } else if (!is_stopped) {
-      ++failures;
-      if (++failures_in_row == warned_in_row)
-        log::warn("the ledger's periodic work keeps failing, so payouts may be late");
-    }
-    ++rounds;
-    is_running = false;
+  // The search is repeated once, and then also covers the books that were opened meanwhile.
+  [[nodiscard]] bool is_search_due(JobTime now) const {
+    return searches < (has_passed(took_charge, ledger_round_every_ms, now) ? 2 : 1);
   }
 };
 
-Bookkeeper::Bookkeeper(Market& market, const Config& config)
-    : work_(std::make_shared<Work>(market, config)) {}
+// Fails if any step does. An order that cannot be migrated does not stop the payouts.
+Task<> run_round(std::shared_ptr<State> state, JobRun run, bool was_restored) {
+  const Invocation& call = state->call;
+  state->advance_to(run.started);
+  bool is_done = true;
+  if (!state->is_venue_noted && all_nodes_read_release_0_6()) {
+    const auto noted = co_await attempt(
+        call.market.ledger.note_venue(call.market.rules.is_venue, call.ask_options()));
+    state->is_venue_noted = is_done = noted.has_value();
+  }
+  const LedgerFigures read = co_await read_ledger_figures(call, state->limit, was_restored);
+  state->show(read);
 
-void Bookkeeper::look(bool is_in_charge, bool was_restored, Time now) {
-  Work& work = *work_;
-  if (!is_in_charge || !all_nodes_read_release_0_4()) {
-    work.show({});
-    work.refused_payees = 0;
-    work.round_began.reset();
-    return;
+  const Migrations wanted{.search = state->is_search_due(run.started),
+                          .opening_balances = read.unopened > 0};
+  const Migrations migrated = co_await migrate(call, wanted, run.stop);
+  if (migrated.search) ++state->searches;
+  is_done = is_done && migrated == wanted;
+
+  const bool settles = !read.awaits_reconciliation && std::exchange(state->is_payout_due, false);
+  if (settles && !run.stop.stop_requested()) {
+    Invocation patient = call;
+    patient.step_ms = state->gateway_step_ms;
+    const auto settled = co_await attempt(settle_with_all(patient));
+    if (!settled && !run.stop.stop_requested())
+      log::warn("a payout run did not finish; the next one continues it");
+    is_done = is_done && settled;
   }
-  const auto has_passed = [now](const std::optional<Time>& since, DurationMs ms) {
-    return !since || now - *since >= std::chrono::milliseconds{ms};
-  };
-  if (work.is_stopped || work.is_running || !has_passed(work.round_began, work.pause_ms())) return;
-  work.round_began = now;
-  if (!work.took_charge) work.took_charge = now;
-  // It is repeated once, because another node may learn of version 13 a little later.
-  const bool catches_up = work.catch_ups < (has_passed(work.took_charge, round_every_ms) ? 2 : 1);
-  if (work.payout_every_ms != 0 && has_passed(work.payout_fell_due, work.payout_every_ms)) {
-    work.payout_fell_due = now;
-    work.is_payout_due = true;
+  if (state->has_payees && !run.stop.stop_requested()) {
+    const auto refused = co_await attempt(count_refused_payees(call));
+    if (refused) state->refused_payees = *refused;
+    is_done = is_done && refused;
   }
-  work.is_running = true;
-  Work::run_round(work_, was_restored, catches_up)
-      .start([kept = work_](const Answered<bool>& is_done) {
-        kept->finish_round(is_done.value_or(false));
-      });
+  if ((wanted.opening_balances || settles) && !run.stop.stop_requested()) {
+    const LedgerFigures changed = co_await read_ledger_figures(call, state->limit, was_restored);
+    state->show(changed);
+  }
+  if (!is_done) co_return failed_with(Failure::unavailable);
+  co_return {};
 }
 
-void Bookkeeper::stop() { work_->is_stopped = true; }
-
-bool Bookkeeper::is_running() const { return work_->is_running; }
-
-void Bookkeeper::add_figures(std::vector<http::Figure>& figures) const {
-  const std::lock_guard lock{work_->mutex};
-  add_ledger_figures(figures, work_->figures, work_->limit, work_->currency);
+void add_round_figures(State& state, std::vector<http::Figure>& figures, JobCounts rounds) {
+  const std::lock_guard lock{state.mutex};
+  add_ledger_figures(figures, state.figures, state.limit, state.currency);
   figures.push_back({"usher_payouts_refused",
                      "Payees whose last transfer or reversal the gateway refused",
-                     static_cast<double>(work_->refused_payees.load())});
+                     static_cast<double>(state.refused_payees.load())});
   figures.push_back({"usher_ledger_rounds_total", "Rounds of the ledger's periodic work that ended",
-                     static_cast<double>(work_->rounds.load()), http::Figure::Kind::counter});
+                     static_cast<double>(rounds.runs), http::Figure::Kind::counter});
   figures.push_back({"usher_ledger_round_failures_total",
                      "Rounds of the ledger's periodic work in which a step failed",
-                     static_cast<double>(work_->failures.load()), http::Figure::Kind::counter});
+                     static_cast<double>(rounds.failures), http::Figure::Kind::counter});
+}
+
+void add_invoice_figures(std::vector<http::Figure>& figures, JobCounts counts) {
+  figures.push_back({"usher_invoice_run_failures_total",
+                     "Runs that could not issue all waiting invoices and credit notes",
+                     static_cast<double>(counts.failures), http::Figure::Kind::counter});
+}
+
+}  // namespace
+}  // namespace bookkeeper
+
+void add_ledger_job(JobRunner& jobs, Market& market, const Config& config,
+                    std::function<bool()> is_in_charge, std::function<bool()> was_restored) {
+  const auto state = std::make_shared<bookkeeper::State>(market, config);
+  Job job{.name = "ledger",
+          .every_ms = ledger_round_every_ms,
+          .retry_ms = ledger_retry_ms,
+          .condition = std::move(is_in_charge),
+          .warning = "the ledger's periodic work keeps failing, so payouts may be late"};
+  if (state->payout_every_ms != 0) job.every_ms = std::min(job.every_ms, state->payout_every_ms);
+  job.otherwise = [state] {
+    state->show({});
+    state->refused_payees = 0;
+  };
+  job.add_figures = [state](std::vector<http::Figure>& figures, JobCounts rounds) {
+    bookkeeper::add_round_figures(*state, figures, rounds);
+  };
+  jobs.add_task(std::move(job), [state, was_restored = std::move(was_restored)](const JobRun& run) {
+    return bookkeeper::run_round(state, run, was_restored());
+  });
+}
+
+void add_invoice_job(JobRunner& jobs, Market& market, const Config& config,
+                     std::function<bool()> is_in_charge, std::function<std::uint64_t()> history) {
+  const Invocation call{market, Principal::the_operator(), config.actors.ask_deadline_ms};
+  Job job{.name = "invoices",
+          .every_ms = config.payments.invoice_every_ms,
+          .condition = std::move(is_in_charge),
+          .add_figures = bookkeeper::add_invoice_figures};
+  if (job.every_ms == 0) job.condition = [] { return false; };  // switched off, but with its metric
+  jobs.add_task(std::move(job), [call, history = std::move(history)](const JobRun&) {
+    return issue_documents(call, history());
+  });
 }
 
 }  // namespace usher::cli

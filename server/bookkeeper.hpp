@@ -1,41 +1,29 @@
-// The ledger's periodic work, which one node does for the whole cluster. A round reads the figures
-// for the metrics, opens the books of an earlier release, and pays out when that is due. A node's
-// first rounds also send the late notices that belong to no paid order, and record whether the shop
-// is a venue. It writes nothing in a shop that has no such work.
+// The periodic jobs of the ledger and the invoices, which one node does for the whole cluster.
+// Their runs may outlive the runner, but not the market.
 #pragma once
 
-#include <chrono>
-#include <memory>
-#include <vector>
+#include <cstdint>
+#include <functional>
 
 #include "actors/market/market.hpp"
 #include "config/config.hpp"
-#include "http/front/metrics.hpp"
+#include "server/jobs.hpp"
 
 namespace usher::cli {
 
-class Bookkeeper {
- public:
-  using Time = std::chrono::steady_clock::time_point;
+// payments.payout_every replaces either one if it is less.
+inline constexpr DurationMs ledger_round_every_ms = 60'000;
+inline constexpr DurationMs ledger_retry_ms = 5'000;
 
-  static constexpr DurationMs round_every_ms = 60'000;  // or payments.payout_every, if that is less
-  static constexpr DurationMs retry_after_ms = 5'000;   // likewise
+// A round reads the figures for the metrics, migrates the data of earlier releases, and pays out
+// when that is due. A node's first round also records whether the shop is a venue. It writes
+// nothing in a shop that has no such work. A node that is not in charge forgets its figures.
+void add_ledger_job(JobRunner& jobs, Market& market, const Config& config,
+                    std::function<bool()> is_in_charge, std::function<bool()> was_restored);
 
-  // A round may outlive this object, but not the market.
-  Bookkeeper(Market& market, const Config& config);
-
-  // Starts a round if one is due and none is running. It does not block. Call it often, from one
-  // thread. A node that is not in charge forgets its figures.
-  void look(bool is_in_charge, bool was_restored, Time now);
-  // A running round takes no further step.
-  void stop();
-
-  [[nodiscard]] bool is_running() const;
-  void add_figures(std::vector<http::Figure>& figures) const;  // any thread
-
- private:
-  struct Work;
-  const std::shared_ptr<Work> work_;
-};
+// Issues invoices and credit notes shortly after their sales and refunds. For `history`, see
+// issue_documents().
+void add_invoice_job(JobRunner& jobs, Market& market, const Config& config,
+                     std::function<bool()> is_in_charge, std::function<std::uint64_t()> history);
 
 }  // namespace usher::cli

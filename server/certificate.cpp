@@ -1,11 +1,12 @@
-#include "server/certificate.hpp"
-
+// Reads when a certificate expires.
 #include <openssl/pem.h>
 #include <openssl/x509.h>
 
 #include <cstdio>
 #include <ctime>
 #include <memory>
+
+#include "server/settings_check.hpp"
 
 namespace usher::cli {
 

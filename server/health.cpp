@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <asio/post.hpp>
+#include <format>
 #include <functional>
 #include <future>
 #include <memory>
@@ -10,7 +11,6 @@
 
 #include "actors/market/customers/operators.hpp"
 #include "base/log/log.hpp"
-#include "server/health_rules.hpp"
 
 namespace usher::cli {
 namespace health_steps {
@@ -38,16 +38,13 @@ void log_item(const http::HealthItem& item) {
 }  // namespace
 }  // namespace health_steps
 
-// A live shop's first round waits only for the metrics that the node reads just after its start.
 Health::Health(const Config& config, const Secrets& secrets, Market& market,
                http::CollectFigures figures)
     : config_(config),
       secrets_(secrets),
-      every_(config.health.every_ms),
       call_{market, Principal::the_operator(), config.actors.ask_deadline_ms},
       figures_(std::move(figures)),
-      probes_(config, secrets),
-      next_round_(Steady::now() + (config.is_live ? std::chrono::seconds{2} : every_)) {}
+      probes_(config, secrets) {}
 
 http::HealthList Health::present() const {
   http::HealthList list = judge_health(config_, secrets_, figures_(), call_.market.now());
@@ -73,8 +70,7 @@ http::HealthItem Health::look_at_operators() const {
   const auto count =
       std::ranges::count_if(*accounts, [](const AccountRow& row) { return row.state.is_active(); });
   if (count > 0)
-    return {"operators", ok,
-            "Operators who are mailed about failures: " + std::to_string(count) + "."};
+    return {"operators", ok, std::format("Operators who are mailed about failures: {}.", count)};
   return {"operators", warning, "No account is an operator, so nobody is mailed about failures.",
           "Open the link from `usher init`, or run `usher operator link ADDRESS`."};
 }
@@ -113,28 +109,46 @@ void Health::list(bool is_fresh, const Callback<http::HealthList>& done) {
   is_fresh ? run(/*is_thorough=*/true, done) : done(present());
 }
 
-void Health::look() {
-  if (Steady::now() < next_round_.load()) return;
-  next_round_ = Steady::now() + every_;
-  run(/*is_thorough=*/false, [this](const Answered<http::HealthList>& found) {
-    if (!found || probes_.is_aborted()) return;
-    for (const http::HealthItem& item : *found) report(item);
+// A live shop's first round waits only for the metrics that the node reads just after its start.
+void Health::add_job(JobRunner& jobs) {
+  constexpr DurationMs live_delay_ms = 2'000;
+  const DurationMs every_ms = config_.health.every_ms;
+  jobs.add_task({.name = "health",
+                 .every_ms = every_ms,
+                 .retry_ms = failure_recheck_ms,
+                 .delay_ms = config_.is_live ? live_delay_ms : every_ms},
+                [this](const JobRun&) { return run_round(); });
+}
+
+// Fails if it finds a new failure, so that the next round comes sooner.
+Task<> Health::run_round() {
+  return from_callback<std::monostate>([this](const Callback<std::monostate>& done) {
+    run(/*is_thorough=*/false, [this, done](const Answered<http::HealthList>& found) {
+      Answered<std::monostate> outcome;
+      if (found && !probes_.is_aborted())
+        for (const http::HealthItem& item : *found)
+          if (report(item)) outcome = failed_with(Failure::unavailable);
+      done(std::move(outcome));
+    });
   });
 }
 
 // A failure is mailed when a second round finds it, so a proxy that starts late alarms nobody.
-void Health::report(const http::HealthItem& item) {
+// Returns true for a new failure.
+bool Health::report(const http::HealthItem& item) {
   const bool has_failed = item.status == http::HealthItem::Status::failed;
   const auto [known, is_new] = logged_.try_emplace(item.name, item.status);
   if (is_new || std::exchange(known->second, item.status) != item.status) {
     health_steps::log_item(item);
     mailed_.erase(item.name);
-    if (has_failed) next_round_ = std::min(next_round_.load(), Steady::now() + failure_recheck);
-  } else if (has_failed && config_.mail.is_on() && !mailed_.contains(item.name)) {
+    return has_failed;
+  }
+  if (has_failed && config_.mail.is_on() && !mailed_.contains(item.name)) {
     if (health_steps::answer_of(
             mail_health_failure(call_, item.name, item.text + ' ' + item.advice)))
       mailed_.insert(item.name);
   }
+  return false;
 }
 
 void Health::stop() {

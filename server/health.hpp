@@ -11,15 +11,20 @@
 #include <string>
 
 #include "actors/market/market.hpp"
+#include "server/jobs.hpp"
 #include "server/service_probes.hpp"
 
 namespace usher::cli {
+
+// The items that follow from the settings and the node's metrics. Pure.
+[[nodiscard]] http::HealthList judge_health(const Config& config, const Secrets& secrets,
+                                            const std::vector<http::Figure>& figures, TimeMs now);
 
 class Health {
  public:
   static constexpr int fresh_lists_max = 2;  // that wait or run; a further one is refused
   static constexpr std::chrono::seconds event_wait_max{8};
-  static constexpr std::chrono::minutes failure_recheck{1};  // unless health.every is shorter
+  static constexpr DurationMs failure_recheck_ms = 60'000;  // unless health.every is shorter
 
   // The references must outlive this object. `figures` is called from any thread.
   Health(const Config& config, const Secrets& secrets, Market& market,
@@ -30,9 +35,8 @@ class Health {
 
   // Failures come first. Any thread.
   void list(bool is_fresh, const Callback<http::HealthList>& done);
-  // Starts the probes if health.every has passed. It does not block. Call it often, from one
-  // thread.
-  void look();
+  // Runs the probes every health.every. Stop the runner before this object.
+  void add_job(JobRunner& jobs);
   void stop();
 
  private:
@@ -43,15 +47,14 @@ class Health {
   [[nodiscard]] http::HealthList probe(bool is_thorough);
   [[nodiscard]] double figure(std::string_view name) const;
   [[nodiscard]] http::HealthItem look_at_operators() const;
-  void report(const http::HealthItem& item);
+  Task<> run_round();
+  [[nodiscard]] bool report(const http::HealthItem& item);
 
   const Config& config_;
   const Secrets& secrets_;
-  const std::chrono::milliseconds every_;
   const Invocation call_;
   const http::CollectFigures figures_;
   ServiceProbes probes_;
-  std::atomic<Steady::time_point> next_round_;
   std::map<std::string, http::HealthItem::Status> logged_;  // only the worker uses these two
   std::set<std::string> mailed_;
   std::atomic<int> fresh_lists_{0};

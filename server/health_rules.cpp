@@ -1,12 +1,13 @@
-#include "server/health_rules.hpp"
-
+// The items of the health list that follow from the settings and the node's metrics.
 #include <algorithm>
 #include <cmath>
+#include <format>
 #include <string>
 #include <string_view>
 #include <utility>
 
 #include "actors/market/domain/price_text.hpp"
+#include "server/health.hpp"
 #include "server/settings.hpp"
 
 namespace usher::cli {
@@ -42,9 +43,9 @@ struct Shop {
 };
 
 std::string time_text(std::int64_t seconds) {
-  if (seconds < 2 * hour_s) return std::to_string(seconds / minute_s) + " min";
-  return seconds < 2 * day_s ? std::to_string(seconds / hour_s) + " hours"
-                             : std::to_string(seconds / day_s) + " days";
+  if (seconds < 2 * hour_s) return std::format("{} min", seconds / minute_s);
+  return seconds < 2 * day_s ? std::format("{} hours", seconds / hour_s)
+                             : std::format("{} days", seconds / day_s);
 }
 
 Item card_form(const Shop& shop) {
@@ -68,9 +69,8 @@ Item webhook(const Shop& shop) {
             "Set STRIPE_WEBHOOK_SECRET to the endpoint's signing secret, and check the clock."};
   const std::int64_t accepted = shop.whole("usher_payment_webhooks_total"),
                      refused = shop.whole("usher_payment_webhooks_rejected_total");
-  const std::string counts =
-      "Events from Stripe since this node started: " + std::to_string(accepted) + " accepted, " +
-      std::to_string(refused) + " refused.";
+  const std::string counts = std::format(
+      "Events from Stripe since this node started: {} accepted, {} refused.", accepted, refused);
   if (accepted > 0) return {"webhook", ok, counts};
   return {"webhook", warning, counts,
           refused > 0 ? "Check that STRIPE_WEBHOOK_SECRET is the endpoint's signing secret."
@@ -144,7 +144,7 @@ Item copies(const Shop& shop) {
 Item disk(const Shop& shop) {
   const std::int64_t percent = 100 * shop.whole("usher_disk_free_bytes") /
                                std::max<std::int64_t>(shop.whole("usher_disk_bytes"), 1);
-  const std::string text = std::to_string(percent) + "% of the data directory's disk is free.";
+  const std::string text = std::format("{}% of the data directory's disk is free.", percent);
   if (percent >= disk_percent_low) return {"disk", ok, text};
   return {"disk", percent < disk_percent_min ? failed : warning, text,
           "Make room. The node stops when its disk is full."};
@@ -152,7 +152,7 @@ Item disk(const Shop& shop) {
 
 Item outbox(const Shop& shop) {
   const std::string text =
-      "Mails that wait on this node: " + std::to_string(shop.whole("usher_mail_waiting")) + ".";
+      std::format("Mails that wait on this node: {}.", shop.whole("usher_mail_waiting"));
   if (shop.value("usher_mail_failing") == 0) return {"outbox", ok, text};
   return {"outbox", failed, text + " The last attempt has failed.",
           "The tab Mail of the operator's page shows the server's reply."};
@@ -179,7 +179,7 @@ Item money(const Shop& shop) {
             "`usher payments` lists them. See docs/operating/runbook.md."};
   std::string waiting;
   if (const auto disputes = shop.whole("usher_disputes_open"); disputes > 0)
-    waiting += " Disputes that wait for a decision: " + std::to_string(disputes) + ".";
+    waiting += std::format(" Disputes that wait for a decision: {}.", disputes);
   if (shop.value("usher_ledger_owed") > 0) waiting += " Some buyers wait for a refund.";
   if (!waiting.empty()) return {"money", warning, waiting.substr(1), advice};
   return {"money", ok, "This node knows of no dispute or refund that waits."};
@@ -226,7 +226,7 @@ Item certificate(const Shop& shop) {
 Item cluster(const Shop& shop) {
   const std::int64_t down = shop.whole("usher_shards_without_leader");
   if (down == 0) return {"cluster", ok, "Every shard has a leader."};
-  return {"cluster", failed, "Shards without a leader: " + std::to_string(down) + ".",
+  return {"cluster", failed, std::format("Shards without a leader: {}.", down),
           "`usher cluster status` names the missing nodes."};
 }
 

@@ -3,7 +3,6 @@
 #include <asio/post.hpp>
 #include <exception>
 
-#include "actors/market/core/codec.hpp"
 #include "actors/runtime/runtime.hpp"
 #include "base/log/log.hpp"
 #include "service/cluster/collected_store.hpp"
@@ -72,8 +71,7 @@ void LiveBackups::back_up(const Callback<http::BackupTaken>& done) {
   try {
     const auto kept = static_cast<unsigned>(kept_max_);
     // Even a node that holds every shard may have applied an effect before its cause.
-    const bool is_collected =
-        needs_collecting(runtime_) || (runtime_.forwarding && all_nodes_read_release_0_4());
+    const bool is_collected = runtime_.forwarding != nullptr;
     const auto made =
         is_collected ? back_up_cluster(runtime_, folder_, kept) : store_.backup(folder_, kept);
     if (!made) return refuse(done, made.error());

@@ -117,8 +117,6 @@ void add_process(Figures& figures) {
       .gauge("process_max_fds", "Maximum open file descriptors", files.rlim_cur)
       .gauge("process_virtual_memory_bytes", "Virtual memory", virtual_pages * page)
       .gauge("process_resident_memory_bytes", "Resident memory", resident_pages * page)
-      .gauge("usher_resident_bytes", "Deprecated: use process_resident_memory_bytes",
-             resident_pages * page)
       .gauge("process_start_time_seconds", "Process start time (Unix time)", start_time());
 }
 
@@ -241,11 +239,6 @@ void add_commits(Figures& figures, const Gauges& g) {
     events[i] = static_cast<double>((std::uint64_t{2} << i) - 1);
   figures.histogram("usher_commit_events", "Events per group commit",
                     static_cast<double>(g.committed_records.load()), events, g.commit_sizes);
-  // Declared as a gauge because promtool rejects a counter whose name lacks _total.
-  for (std::size_t i = 0; i < Gauges::commit_size_buckets; ++i)
-    figures
-        .gauge("usher_commit_size", "Deprecated: use usher_commit_events", g.commit_sizes[i].load())
-        .with_label("events_from", std::to_string(std::uint64_t{1} << i));
 }
 
 }  // namespace

@@ -1,9 +1,9 @@
-#include "server/page_folder.hpp"
-
+// Locates the built web page.
 #include <filesystem>
 #include <system_error>
 
 #include "config/config.hpp"
+#include "server/settings_check.hpp"
 
 namespace usher::cli {
 

@@ -1,6 +1,6 @@
-#include "server/payment_figures.hpp"
-
+// The metrics of payments.
 #include "actors/market/payments/gateway_admin.hpp"
+#include "server/node_figures.hpp"
 
 namespace usher::cli {
 

@@ -1,6 +1,7 @@
-#include "server/placement_figures.hpp"
-
+// The metrics of a cluster whose nodes hold different shards.
 #include <cstdint>
+
+#include "server/node_figures.hpp"
 
 namespace usher::cli {
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
+#include <format>
 #include <memory>
 
 #include "actors/market/payments/currency_scale.hpp"
@@ -175,9 +176,10 @@ std::optional<std::string> fault_of_prices(const Config& config, const AmountLim
   const auto first = (prices.price_minor_min + prices.price_minor_step - 1) /
                      prices.price_minor_step * prices.price_minor_step;
   if (first <= prices.price_minor_max) return std::nullopt;
-  return "no ticket price is valid: the lowest chargeable price is " + std::to_string(first) +
-         ", and the highest is " + std::to_string(prices.price_minor_max) +
-         " (tickets.price_minor_max, payments.amount_minor_min)";
+  return std::format(
+      "no ticket price is valid: the lowest chargeable price is {}, and the highest is {} "
+      "(tickets.price_minor_max, payments.amount_minor_min)",
+      first, prices.price_minor_max);
 }
 
 WebhookOptions webhook_options(const Config& config, const std::string& key) {

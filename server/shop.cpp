@@ -18,22 +18,19 @@
 #include "http/events/services.hpp"
 #include "http/page/page.hpp"
 #include "server/archive_options.hpp"
-#include "server/certificate.hpp"
+#include "server/bookkeeper.hpp"
 #include "server/cluster_routes.hpp"
 #include "server/data_directory.hpp"
 #include "server/live_feed.hpp"
 #include "server/node_figures.hpp"
-#include "server/payment_figures.hpp"
-#include "server/placement_figures.hpp"
 #include "server/settings.hpp"
+#include "server/settings_check.hpp"
+#include "server/totals_keeper.hpp"
 #include "service/serving.hpp"
 
 namespace usher::cli {
 namespace {
 
-// Five looks are a second (wait_until_over).
-constexpr int looks_per_subscriptions = 5, looks_per_sign_ins = 50, looks_per_takedowns = 50;
-constexpr int looks_per_key_refresh = 5;
 // Of the time to stop: for the front to answer what is in flight. The rest is for the actors and
 // the store, which then close in order.
 constexpr double front_share = 0.7;
@@ -78,9 +75,7 @@ Shop::Shop(const ShopParts& parts, std::shared_ptr<const http::StaticFiles> page
                static_cast<std::size_t>(parts.config.backup.kept_max)),
       reconciler_(node_.market(), parts.gateway,
                   {currency_, parts.config.payments.reconcile_window_ms,
-                   parts.config.payments.reconcile_every_ms}),
-      invoice_clerk_(node_.market(), parts.config.actors.ask_deadline_ms,
-                     parts.config.payments.invoice_every_ms) {
+                   parts.config.payments.reconcile_every_ms}) {
   const Config& config = parts_.config;
   delivery_parts(node_.runtime()).limits = subscription_limits(config);
   if (cluster_) {
@@ -98,6 +93,7 @@ Shop::Shop(const ShopParts& parts, std::shared_ptr<const http::StaticFiles> page
   router.otherwise(http::page_handler(std::move(page), context_));
   remember_sign_ins();
   front_ = std::make_unique<http::Front>(front_settings(), std::move(router), streams_);
+  add_jobs();
 }
 
 NodeParts Shop::node_parts() {
@@ -186,9 +182,7 @@ std::vector<http::Figure> Shop::figures() const {
   add_payment_figures(all, parts_.gateway, node_.gauges(), context_->payment_counters,
                       reconciler_.gauges());
   add_placement_figures(all, node_.runtime(), worries, led_sales_);
-  bookkeeper_.add_figures(all);
-  invoice_clerk_.add_figures(all);
-  totals_keeper_.add_figures(all);
+  jobs_.add_figures(all);
   const KeyRing::Counts keys = context_->market.admission.keys().counts();
   all.push_back({"usher_signing_keys_unencrypted",
                  "Signing keys in use that are stored without encryption",
@@ -249,7 +243,6 @@ std::expected<void, std::string> Shop::start() {
     log::error("cannot read the takedowns, so event replays may show removed titles");
   start_if_it_can(parts_.place, node_);       // everything that it may call is there
   node_.market().admission.keys().refresh();  // before a payment asks whether they can sign
-  totals_keeper_.start();
   start_archiver();
   auto started = front_->start();
   if (started) customers_.start_mail(parts_.key, address());
@@ -281,33 +274,50 @@ std::string Shop::address() const {
 int Shop::wait_until_over() {
   return usher::wait_until_over(
       parts_.signals, parts_.store, node_, parts_.place, [this] { reload_certificate(); },
-      [this] { look_around(); });
+      [this] { jobs_.tick(std::chrono::steady_clock::now()); });
 }
 
-void Shop::look_around() {
-  if (looks_ % looks_per_takedowns == 0)
-    node_.market().admission.refresh_takedowns().start([](const Answered<std::monostate>&) {});
-  streams_->set_revision(hidden_listing_count());
-  if (looks_ % looks_per_subscriptions == 0)
-    subscriptions_seen_.look(node_.runtime(), node_.market());
-  if (looks_ % looks_per_subscriptions == 0) relay_.flush(node_.runtime());
-  if (looks_ % looks_per_key_refresh == 0) node_.market().admission.keys().refresh();
-  if (looks_ % looks_per_sign_ins == 0) keep_sign_ins();
-  // One node reconciles and keeps the books for the whole cluster: the leader of the first shard.
+void Shop::add_jobs() {
+  constexpr DurationMs second_ms = 1'000;
+  Market& market = node_.market();
+  jobs_.add_task({.name = "takedowns", .every_ms = 10 * second_ms},
+                 [&market](const JobRun&) { return market.admission.refresh_takedowns(); });
+  jobs_.add({.name = "stream revision"},
+            [this] { streams_->set_revision(hidden_listing_count()); });
+  jobs_.add({.name = "subscriptions", .every_ms = second_ms},
+            [this, &market] { subscriptions_seen_.look(node_.runtime(), market); });
+  jobs_.add({.name = "relay", .every_ms = second_ms}, [this] { relay_.flush(node_.runtime()); });
+  jobs_.add({.name = "signing keys", .every_ms = second_ms},
+            [&market] { market.admission.keys().refresh(); });
+  jobs_.add({.name = "sign-ins", .every_ms = 10 * second_ms}, [this] { keep_sign_ins(); });
+  add_cluster_jobs();
+  add_totals_job(jobs_, *node_.gauges().totals, parts_.config);
+  health_.add_job(jobs_);
+}
+
+// The jobs that one node does for the whole cluster: the leader of shard 0.
+void Shop::add_cluster_jobs() {
+  const Config& config = parts_.config;
+  Market& market = node_.market();
   const Runtime& runtime = node_.runtime();
-  const bool reconciles = !cluster_ || runtime.leaders.front().load() == runtime.cluster.self;
+  const auto leads = [this, &runtime] {
+    return !cluster_ || runtime.leaders.front().load() == runtime.cluster.self;
+  };
   // From version 15 on, each node of a live shop has a data key.
-  if (reconciles && parts_.config.is_live && looks_ % looks_per_key_refresh == 0 &&
-      all_nodes_read_release_0_6())
-    node_.market().admission.keys().replace_plain_signer();
-  if (parts_.config.payments.uses_stripe() && reconciler_.is_due(node_.market().now(), reconciles))
-    reconciler_.start();
-  bookkeeper_.look(reconciles && !not_ready_because(), was_restored(runtime),
-                   std::chrono::steady_clock::now());
-  if (reconciles && !not_ready_because())
-    invoice_clerk_.look(context_->history(), std::chrono::steady_clock::now());
-  health_.look();
-  ++looks_;
+  if (config.is_live)
+    jobs_.add({.name = "plain signer",
+               .every_ms = 1'000,
+               .condition = [leads] { return leads() && all_nodes_read_release_0_6(); }},
+              [&market] { market.admission.keys().replace_plain_signer(); });
+  // Requests also start and move its runs, so the reconciler says when one is due.
+  if (config.payments.uses_stripe())
+    jobs_.add(
+        {.name = "reconciliation",
+         .condition = [this, &market, leads] { return reconciler_.is_due(market.now(), leads()); }},
+        [this] { reconciler_.start(); });
+  const auto is_in_charge = [this, leads] { return leads() && !not_ready_because(); };
+  add_ledger_job(jobs_, market, config, is_in_charge, [&runtime] { return was_restored(runtime); });
+  add_invoice_job(jobs_, market, config, is_in_charge, [this] { return context_->history(); });
 }
 
 // Nothing that a shop has to close for: without them, whoever is guessed at is paused, too.
@@ -335,7 +345,7 @@ void Shop::reload_certificate() {
 
 bool Shop::stop() {
   delivery_parts(node_.runtime()).doorbell.close();  // nobody waits for an event for so long
-  bookkeeper_.stop();
+  jobs_.stop();
   front_->stop();
   health_.stop();
   reconciler_.stop();
@@ -346,7 +356,9 @@ bool Shop::stop() {
   finished = webhooks_.stop(parts_.signals.left_ms()) && finished;
   if (cluster_) cluster_->close();
   backups_.join();
-  totals_keeper_.stop(parts_.signals.left_ms() / 2);  // the store needs time to close, too
+  jobs_.join();
+  // The store needs time to close, too.
+  save_changed_totals(*node_.gauges().totals, parts_.signals.left_ms() / 2);
   return finished;
 }
 

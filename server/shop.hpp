@@ -22,15 +22,13 @@
 #include "http/front/static_files.hpp"
 #include "http/routes.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
-#include "server/bookkeeper.hpp"
 #include "server/customers.hpp"
 #include "server/health.hpp"
-#include "server/invoice_clerk.hpp"
+#include "server/jobs.hpp"
 #include "server/live_backups.hpp"
 #include "server/record_relay.hpp"
 #include "server/sales.hpp"
 #include "server/subscriptions_seen.hpp"
-#include "server/totals_keeper.hpp"
 #include "service/cluster.hpp"
 #include "service/cluster/feed_names.hpp"
 #include "service/process/signals.hpp"
@@ -51,6 +49,10 @@ struct ShopParts {
   const NodePlace& place;
   Signals& signals;
 };
+
+// Answers that the node is alive and not ready, while it waits to be added to a cluster and has no
+// shop yet. It serves until it is destroyed. Null if it cannot listen; the log says why.
+[[nodiscard]] std::unique_ptr<http::Front> open_waiting_room(const Config& config);
 
 class Shop {
  public:
@@ -83,7 +85,8 @@ class Shop {
   void hear(const std::string& news);
   void start_archiver();
   void reload_certificate();
-  void look_around();  // now and then, by the thread that waits
+  void add_jobs();
+  void add_cluster_jobs();
   void remember_sign_ins();
   void keep_sign_ins();
 
@@ -104,13 +107,10 @@ class Shop {
   Node node_;                         // calls the above once it has started
   Webhooks webhooks_;
   LiveBackups backups_;
-  TotalsKeeper totals_keeper_{*node_.gauges().totals, parts_.config};
   Reconciler reconciler_;
-  Bookkeeper bookkeeper_{node_.market(), parts_.config};
-  InvoiceClerk invoice_clerk_;
   Customers customers_{parts_.config, parts_.secrets, node_};
   std::unique_ptr<archive::Archiver> archiver_;  // null without archive.url
-  int looks_ = 0;
+  JobRunner jobs_;
   std::unique_ptr<http::Front> front_;
   Health health_{parts_.config, parts_.secrets, node_.market(), [this] { return figures(); }};
 };

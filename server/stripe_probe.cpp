@@ -1,6 +1,7 @@
 #include "server/stripe_probe.hpp"
 
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "actors/market/payments/stripe_amounts.hpp"
@@ -13,7 +14,7 @@
 namespace usher::cli {
 
 std::string outcome_of(const ProbeAnswer& answer) {
-  return answer ? "status " + std::to_string(answer->status) : answer.error().why;
+  return answer ? std::format("status {}", answer->status) : answer.error().why;
 }
 
 std::string webhook_url(const Config& config) {

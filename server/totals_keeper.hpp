@@ -1,40 +1,17 @@
-// Keeps the running totals of all replicas on this node up to date and stored, on a thread of its
-// own. So neither a start nor a failover has much of the log to read.
+// Keeps the running totals of all replicas on this node up to date and stored, so that neither a
+// start nor a failover has much of the log to read.
 #pragma once
-
-#include <atomic>
-#include <cstdint>
-#include <functional>
-#include <thread>
-#include <vector>
 
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "config/config.hpp"
-#include "http/front/metrics.hpp"
+#include "server/jobs.hpp"
 
 namespace usher::cli {
 
-class TotalsKeeper {
- public:
-  static constexpr DurationMs round_every_ms = 10'000;  // or journal.erase_delay, if that is less
+// `totals` must outlive the runner.
+void add_totals_job(JobRunner& jobs, RunningTotals& totals, const Config& config);
 
-  // `totals` must outlive this object.
-  TotalsKeeper(RunningTotals& totals, const Config& config);
-
-  void start();
-  // Stores what has changed, as far as the time allows.
-  void stop(DurationMs limit_ms);
-
-  void add_figures(std::vector<http::Figure>& figures) const;  // any thread
-
- private:
-  void run(const std::stop_token& stop);
-  void save_all(RunningTotals::Saving saving, const std::function<bool()>& must_end);
-
-  RunningTotals& totals_;
-  const DurationMs erase_delay_ms_;
-  std::atomic<std::uint64_t> failures_{0};
-  std::jthread thread_;
-};
+// Stores what has changed, as far as the time allows. Call it after the runner is joined.
+void save_changed_totals(RunningTotals& totals, DurationMs limit_ms);
 
 }  // namespace usher::cli

@@ -1,5 +1,4 @@
-#include "server/waiting_room.hpp"
-
+// What a node answers while it waits to be added to a cluster.
 #include <utility>
 
 #include "base/log/log.hpp"
@@ -7,6 +6,7 @@
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
 #include "server/settings.hpp"
+#include "server/shop.hpp"
 
 namespace usher::cli {
 namespace {

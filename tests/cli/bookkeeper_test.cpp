@@ -8,7 +8,6 @@
 #include "actors/market/ledger/payouts.hpp"
 #include "actors/market/sales/payment_service.hpp"
 #include "http/ledger/overview.hpp"
-#include "tests/support/before_upgrade.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace bookkeeper_test {
@@ -28,7 +27,10 @@ Config holding_for(DurationMs delay_ms) {
 }
 
 struct KeptShop {
-  explicit KeptShop(Config settings) : config(std::move(settings)) {}
+  explicit KeptShop(Config settings) : config(std::move(settings)) {
+    cli::add_ledger_job(
+        jobs, node.market(), config, [this] { return leads; }, [] { return false; });
+  }
 
   static MarketOptions options_of(const Config& config) {
     MarketOptions options;
@@ -37,26 +39,28 @@ struct KeptShop {
     return options;
   }
 
-  void sell() {
+  OrderId reserve() {
     Market& market = node.market();
     REQUIRE(node.wait(market.payments.record_payout_account(ada, "acct_1", true, call.deadline())));
     const auto ticket = market.ids.new_ticket_id();
     const auto order = market.ids.new_order_id(ticket.slot());
     REQUIRE(node.ask(ticket, Ticket::Create{{ada, "Jazz", Money{2'000}}}));
     REQUIRE(node.ask(ticket, Ticket::Reserve{order, {"bob"}, patience_ms}));
-    REQUIRE(node.pay(order, "bob", "tok_visa"));
+    return order;
   }
+  void sell() { REQUIRE(node.pay(reserve(), "bob", "tok_visa")); }
   void look_after(DurationMs ms, bool is_in_charge = true) {
     now += std::chrono::milliseconds{ms};
-    keeper.look(is_in_charge, /*was_restored=*/false, now);
-    REQUIRE(node.eventually([&] { return !keeper.is_running(); }));
+    leads = is_in_charge;
+    jobs.tick(now);
+    REQUIRE(node.eventually([&] { return jobs.is_idle(); }));
   }
   std::int64_t balance(LedgerAccount account) {
     return node.wait(sums_of(call, ada, PaymentMode::sandbox)).value().all[account];
   }
   [[nodiscard]] double figure(std::string_view name) const {
     std::vector<http::Figure> all;
-    keeper.add_figures(all);
+    jobs.add_figures(all);
     const auto found = std::find_if(all.begin(), all.end(),
                                     [&](const http::Figure& each) { return each.name == name; });
     REQUIRE(found != all.end());
@@ -67,8 +71,9 @@ struct KeptShop {
   const Config config;
   TestNode node{options_of(config)};
   const Invocation call{node.market(), Principal::the_operator(), patience_ms};
-  cli::Bookkeeper keeper{node.market(), config};
-  cli::Bookkeeper::Time now;
+  bool leads = true;
+  cli::JobRunner jobs;
+  cli::JobTime now;
 };
 
 }  // namespace
@@ -93,26 +98,30 @@ TEST_CASE("only the node in charge pays out, at its interval and until it stops"
   shop.look_after(0);
   CHECK(shop.balance(LedgerAccount::transfers) == -2'000);
   sell_and_release();
-  shop.look_after(interval - cli::Bookkeeper::round_every_ms);
+  shop.look_after(interval - cli::ledger_round_every_ms);
   CHECK(shop.balance(LedgerAccount::transfers) == -2'000);
-  shop.look_after(cli::Bookkeeper::round_every_ms);
+  shop.look_after(cli::ledger_round_every_ms);
   CHECK(shop.balance(LedgerAccount::transfers) == -4'000);
   sell_and_release();
-  shop.keeper.stop();
+  shop.jobs.stop();
   shop.look_after(interval);
   CHECK(shop.balance(LedgerAccount::transfers) == -4'000);
 }
 
-TEST_CASE("the books of earlier orders are opened as soon as the cluster version rises") {
+TEST_CASE("the books of earlier orders are opened as soon as a node takes charge") {
   KeptShop shop{Config{}};
-  {
-    const BeforeUpgrade older;
-    shop.sell();
-    shop.look_after(0);
-  }
+  const OrderId order = shop.reserve();
+  const Order::StartPayment without_books{
+      shop.node.market().ids.new_payment_id(order.slot()),
+      {"bob"},
+      "tok_visa",
+      {PaymentMode::sandbox, /*uses_intent=*/true, patience_ms}};
+  REQUIRE(shop.node.ask(order, without_books));
   const auto unopened = [&] {
     return shop.node.wait(http::read_overview(shop.call, false)).value().unopened_orders;
   };
+  REQUIRE(shop.node.eventually([&] { return unopened() == 1; }));
+  shop.look_after(0, /*is_in_charge=*/false);
   CHECK(unopened() == 1);
   shop.look_after(1);
   CHECK(unopened() == 0);
@@ -126,7 +135,7 @@ TEST_CASE("the figures warn of the holding limit, on the node in charge only") {
   shop.look_after(0);
   CHECK(shop.figure("usher_held_near_limit") == 0);
   shop.node.clock().advance_ms(76 * day);
-  shop.look_after(cli::Bookkeeper::round_every_ms - 1);
+  shop.look_after(cli::ledger_round_every_ms - 1);
   CHECK(shop.figure("usher_held_near_limit") == 0);
   shop.look_after(1);
   CHECK(shop.figure("usher_held_near_limit") == 2);
@@ -147,7 +156,7 @@ TEST_CASE("a round that fails is counted, and tried again sooner") {
   KeptShop shop{holding_for(0)};
   REQUIRE(shop.node.stop());
   shop.look_after(0);
-  shop.look_after(cli::Bookkeeper::retry_after_ms - 1);
+  shop.look_after(cli::ledger_retry_ms - 1);
   CHECK(shop.figure("usher_ledger_round_failures_total") == 1);
   shop.look_after(1);
   CHECK(shop.figure("usher_ledger_round_failures_total") == 2);

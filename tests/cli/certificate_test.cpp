@@ -1,12 +1,12 @@
 // The certificate's end, which somebody is to be told of in time.
-#include "server/certificate.hpp"
-
 #include <doctest/doctest.h>
 #include <unistd.h>
 
 #include <filesystem>
 #include <fstream>
 #include <string>
+
+#include "server/settings_check.hpp"
 
 namespace certificate_test {
 
