@@ -1,6 +1,5 @@
-#include "actors/market/admission/admission_lists.hpp"
-
-#include "actors/market/admission/missed_takedowns.hpp"
+// The registered queries behind AdmissionService.
+#include "actors/market/admission/admission_service.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/search/list_readers.hpp"
@@ -117,43 +116,24 @@ struct ShowTakedowns {
   }
 };
 
-struct MissedTakedowns {
-  static constexpr QueryId id = QueryNumber::missed_takedowns;
-  using Item = OrderRow;
-  PageRequest page;
-
-  [[nodiscard]] ListPlan plan(const ListReaders& node) const {
-    return paged(node.runtime().lists, page);
-  }
-  [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
-    return read_missed_takedowns(node.journal(), page, scan);
-  }
-};
-
 }  // namespace
 }  // namespace admission_query
 
-AdmissionLists::AdmissionLists(RemoteQueries& queries, const ListReaders& readers)
-    : queries_(queries), readers_(readers) {
-  define_list<admission_query::SoldTickets>(queries, readers);
-  define_list<admission_query::Takedowns>(queries, readers);
-  define_list<admission_query::ShowTakedowns>(queries, readers);
-  define_list<admission_query::MissedTakedowns>(queries, readers);
+void AdmissionService::define_queries() {
+  define_list<admission_query::SoldTickets>(queries_, readers_);
+  define_list<admission_query::Takedowns>(queries_, readers_);
+  define_list<admission_query::ShowTakedowns>(queries_, readers_);
 }
 
-Task<Page<TicketRow>> AdmissionLists::tickets(TicketSelection selection, PageRequest page) const {
+Task<Page<TicketRow>> AdmissionService::tickets(TicketSelection selection, PageRequest page) {
   return read_list(queries_, readers_,
                    admission_query::SoldTickets{std::move(selection), std::move(page)});
 }
 
-Task<Page<TicketId>> AdmissionLists::takedowns(Takedown kind, PageRequest page) const {
+Task<Page<TicketId>> AdmissionService::takedowns(Takedown kind, PageRequest page) {
   if (kind == Takedown::show)
     return read_list(queries_, readers_, admission_query::ShowTakedowns{std::move(page)});
   return read_list(queries_, readers_, admission_query::Takedowns{std::move(page)});
-}
-
-Task<Page<OrderRow>> AdmissionLists::missed_takedowns(PageRequest page) const {
-  return read_list(queries_, readers_, admission_query::MissedTakedowns{std::move(page)});
 }
 
 }  // namespace usher

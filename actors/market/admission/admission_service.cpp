@@ -8,8 +8,6 @@
 
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/admission/admission_hosting.hpp"
-#include "actors/market/admission/admission_lists.hpp"
-#include "actors/market/admission/test_sales.hpp"
 #include "actors/market/admission/ticket_code.hpp"
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
@@ -25,7 +23,6 @@ namespace usher {
 namespace admission_detail {
 namespace {
 
-using Steady = std::chrono::steady_clock;
 constexpr std::chrono::milliseconds cache_life{AdmissionService::lag_ms_max};
 constexpr std::size_t takedowns_per_page = 5'000;
 
@@ -84,185 +81,156 @@ Answered<std::vector<Pass>> passes_in(const OrderId& id, const Order::State& ord
   return passes;
 }
 
-class Service final : public AdmissionService {
- public:
-  Service(Market& market, RemoteQueries& queries, const ListReaders& readers, KeyRing& keys)
-      : market_(market), queries_(queries), lists_(queries, readers), keys_(keys) {}
-
-  Task<std::vector<Pass>> passes_of(OrderId id, UserId user, TimeMs deadline) override {
-    auto found = co_await order_with_tickets(Invocation::until(market_, deadline), id);
-    co_return co_await passes_of(id, std::move(found), std::move(user), deadline);
-  }
-
-  Task<std::vector<Pass>> passes_of(OrderId id, OrderWithTickets found, UserId user,
-                                    TimeMs deadline) override {
-    const Seen<Order>& order = found.order;
-    if (order.state->status != Order::Status::complete) {
-      if (!may(user, Action::view_order, order.state->buyer))
-        co_return rejected_as(Rejection::not_owner);
-      co_return std::vector<Pass>{};
-    }
-    test_sales_.learn(id, *order.state);
-    const auto ring = co_await keys_.get(/*may_be_cached=*/true, deadline);
-    auto passes = co_await passes_in(id, *order.state, user, found.tickets, *ring.state);
-    co_return co_await withhold_codes(std::move(user), std::move(passes));
-  }
-
-  Task<Pass> pass_of(TicketId id, UserId user, TimeMs deadline) override {
-    const auto ticket = co_await market_.tickets.get(id, deadline);
-    const Ticket::Hold* sale = ticket.state->sale();
-    if (!sale || (sale->holder && !may(user, Action::use_ticket, *sale->holder)))
-      co_return rejected_as(Rejection::not_owner);
-    if (!sale->holder) {
-      const auto order = co_await market_.orders.get(sale->order, deadline);
-      if (!may(user, Action::view_order, order.state->buyer))
-        co_return rejected_as(Rejection::not_owner);
-    }
-    const auto ring = co_await keys_.get(/*may_be_cached=*/true, deadline);
-    auto pass = co_await holders_pass(id, *ticket.state, *ring.state);
-    std::vector<Pass> one;
-    one.push_back(std::move(pass));
-    auto shown = co_await withhold_codes(std::move(user), std::move(one));
-    co_return std::move(shown.front());
-  }
-
-  Task<std::vector<Pass>> withhold_codes(UserId user, std::vector<Pass> passes) override {
-    const auto is_gift = [](const Pass& pass) {
-      return !pass.code.empty() && pass.ticket.sale()->transferred;
-    };
-    if (!market_.rules.can_prove || std::none_of(passes.begin(), passes.end(), is_gift))
-      co_return std::move(passes);
-    const auto account = co_await market_.accounts.account_of(std::move(user));
-    for (Pass& pass : passes) {
-      // Only the mail to its address shows the codes of a closed account.
-      if (account.state.confirmed || account.state.closed || !is_gift(pass)) continue;
-      pass.code = pass.reference = "";
-      pass.status = Pass::Status::unconfirmed;
-    }
-    co_return std::move(passes);
-  }
-
-  Task<Page<TicketRow>> tickets(TicketSelection selection, PageRequest page) override {
-    if (!all_nodes_read_payment_terms())
-      return answered<Page<TicketRow>>(failed_with(Failure::unavailable));
-    return lists_.tickets(std::move(selection), std::move(page));
-  }
-
-  KeyRing& keys() override { return keys_; }
-  TestSaleCache& test_sales() override { return test_sales_; }
-
-  Task<StaffLink> staff_link(std::string token, TimeMs deadline) override {
-    const auto id = door_staff_in(token);
-    if (!id || !all_nodes_read_payment_terms()) co_return rejected_as(Rejection::not_found);
-    const auto find =
-        [digest = staff_token_digest(token)](const Seen<DoorStaff>& all) -> Answered<StaffLink> {
-      for (const StaffLink& link : all.state->links)
-        if (link.digest == digest) return link;
-      return rejected_as(Rejection::not_found);
-    };
-    Door& door = queries_.door();
-    const auto recent =
-        co_await attempt(read_recent_aggregate<DoorStaff>(door, *id, lag_ms_max, deadline));
-    if (auto link = recent.and_then(find)) co_return link;
-    // The link may be newer than this node's copy.
-    const auto current = co_await read_aggregate<DoorStaff>(door, *id, deadline);
-    co_return find(current);
-  }
-
-  Task<Seen<DoorStaff>> staff(UserId seller, TimeMs deadline) override {
-    if (!all_nodes_read_payment_terms())
-      return answered<Seen<DoorStaff>>(failed_with(Failure::unavailable));
-    return read_aggregate<DoorStaff>(queries_.door(), door_staff_of(seller), deadline);
-  }
-
-  Task<Seen<DoorStaff>> change_staff(DoorStaffId record, DoorStaff::Command command,
-                                     TimeMs deadline) override {
-    if (!all_nodes_read_payment_terms())
-      return answered<Seen<DoorStaff>>(failed_with(Failure::unavailable));
-    return ask_aggregate<DoorStaff>(queries_.door(), record, std::move(command), {deadline, {}});
-  }
-
-  Task<Seen<Ticket>> take_down(TicketId id, TimeMs deadline) override {
-    if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
-    const AskOptions options{deadline, {}};
-    const auto ticket = co_await market_.tickets.ask(id, Ticket::TakeDown{}, options);
-    hide_listing(id);
-    const auto& hold = ticket.state->hold;
-    if (!hold || hold->sold) co_return ticket;
-    const auto live = co_await market_.orders.get(hold->order, deadline);
-    Order::Command end = Order::EndHold{/*by_operator=*/true};
-    // tell_of_missed_takedowns() then mails the buyer after the upgrade.
-    if (!all_nodes_read(end)) end = Order::Cancel{live.state->buyer};
-    const auto ended = co_await attempt(market_.orders.ask(hold->order, std::move(end), options));
-    if (!ended && std::holds_alternative<Failure>(ended.error().why))
-      co_return failed_with(Failure::unknown);
-    co_return ticket;
-  }
-
-  Task<Page<OrderRow>> missed_takedowns(PageRequest page) override {
-    return lists_.missed_takedowns(std::move(page));
-  }
-
-  Task<> refresh_takedowns() override {
-    return from_callback<std::monostate>(
-        [this](Callback<std::monostate> done) { join_refresh(std::move(done)); });
-  }
-
- private:
-  // Concurrent callers share one read.
-  void join_refresh(Callback<std::monostate> done) {
-    if (queries_.holds_all() && queries_.door().runtime().journal.has_feed())
-      return done(std::monostate{});
-    const auto asked_at = Steady::now();
-    std::unique_lock lock{mutex_};
-    if (asked_at < takedowns_expire_) {
-      lock.unlock();
-      return done(std::monostate{});
-    }
-    refreshing_.push_back(std::move(done));
-    if (refreshing_.size() > 1) return;
-    lock.unlock();
-    read_all_takedowns().start([this, asked_at](const Answered<std::monostate>& outcome) {
-      end_refresh(asked_at, outcome);
-    });
-  }
-
-  void end_refresh(Steady::time_point asked_at, const Answered<std::monostate>& outcome) {
-    std::unique_lock lock{mutex_};
-    if (outcome) takedowns_expire_ = asked_at + cache_life;
-    const auto waiting = std::exchange(refreshing_, {});
-    lock.unlock();
-    for (const auto& done : waiting) done(outcome);
-  }
-
-  Task<> read_all_takedowns() {
-    co_await read_takedowns(AdmissionLists::Takedown::ticket);
-    if (all_nodes_read_release_0_4()) co_await read_takedowns(AdmissionLists::Takedown::show);
-    co_return {};
-  }
-
-  Task<> read_takedowns(AdmissionLists::Takedown kind) {
-    PageRequest wanted{takedowns_per_page, {}, "takedowns"};
-    do {
-      const auto page = co_await lists_.takedowns(kind, wanted);
-      for (const TicketId& id : page.rows) hide_listing(id);
-      wanted.after = page.next;
-    } while (wanted.after);
-    co_return {};
-  }
-
-  Market& market_;
-  RemoteQueries& queries_;
-  const AdmissionLists lists_;
-  KeyRing& keys_;
-  TestSaleCache test_sales_;
-  std::mutex mutex_;  // guards the members below
-  Steady::time_point takedowns_expire_;
-  std::vector<Callback<std::monostate>> refreshing_;
-};
-
 }  // namespace
 }  // namespace admission_detail
+
+AdmissionService::AdmissionService(Market& market, RemoteQueries& queries,
+                                   const ListReaders& readers, KeyRing& keys)
+    : market_(market), queries_(queries), readers_(readers), keys_(keys) {
+  define_queries();
+}
+
+Task<std::vector<Pass>> AdmissionService::passes_of(OrderId id, UserId user, TimeMs deadline) {
+  auto found = co_await order_with_tickets(Invocation::until(market_, deadline), id);
+  co_return co_await passes_of(id, std::move(found), std::move(user), deadline);
+}
+
+Task<std::vector<Pass>> AdmissionService::passes_of(OrderId id, OrderWithTickets found, UserId user,
+                                                    TimeMs deadline) {
+  const Seen<Order>& order = found.order;
+  if (order.state->status != Order::Status::complete) {
+    if (!may(user, Action::view_order, order.state->buyer))
+      co_return rejected_as(Rejection::not_owner);
+    co_return std::vector<Pass>{};
+  }
+  test_sales_.learn(id, *order.state);
+  const auto ring = co_await keys_.get(/*may_be_cached=*/true, deadline);
+  auto passes =
+      co_await admission_detail::passes_in(id, *order.state, user, found.tickets, *ring.state);
+  co_return co_await withhold_codes(std::move(user), std::move(passes));
+}
+
+Task<Pass> AdmissionService::pass_of(TicketId id, UserId user, TimeMs deadline) {
+  const auto ticket = co_await market_.tickets.get(id, deadline);
+  const Ticket::Hold* sale = ticket.state->sale();
+  if (!sale || (sale->holder && !may(user, Action::use_ticket, *sale->holder)))
+    co_return rejected_as(Rejection::not_owner);
+  if (!sale->holder) {
+    const auto order = co_await market_.orders.get(sale->order, deadline);
+    if (!may(user, Action::view_order, order.state->buyer))
+      co_return rejected_as(Rejection::not_owner);
+  }
+  const auto ring = co_await keys_.get(/*may_be_cached=*/true, deadline);
+  auto pass = co_await holders_pass(id, *ticket.state, *ring.state);
+  std::vector<Pass> one;
+  one.push_back(std::move(pass));
+  auto shown = co_await withhold_codes(std::move(user), std::move(one));
+  co_return std::move(shown.front());
+}
+
+Task<std::vector<Pass>> AdmissionService::withhold_codes(UserId user, std::vector<Pass> passes) {
+  const auto is_gift = [](const Pass& pass) {
+    return !pass.code.empty() && pass.ticket.sale()->transferred;
+  };
+  if (!market_.rules.can_prove || std::none_of(passes.begin(), passes.end(), is_gift))
+    co_return std::move(passes);
+  const auto account = co_await market_.accounts.account_of(std::move(user));
+  for (Pass& pass : passes) {
+    // Only the mail to its address shows the codes of a closed account.
+    if (account.state.confirmed || account.state.closed || !is_gift(pass)) continue;
+    pass.code = pass.reference = "";
+    pass.status = Pass::Status::unconfirmed;
+  }
+  co_return std::move(passes);
+}
+
+Task<StaffLink> AdmissionService::staff_link(std::string token, TimeMs deadline) {
+  const auto id = door_staff_in(token);
+  if (!id) co_return rejected_as(Rejection::not_found);
+  const auto find =
+      [digest = staff_token_digest(token)](const Seen<DoorStaff>& all) -> Answered<StaffLink> {
+    for (const StaffLink& link : all.state->links)
+      if (link.digest == digest) return link;
+    return rejected_as(Rejection::not_found);
+  };
+  Door& door = queries_.door();
+  const auto recent =
+      co_await attempt(read_recent_aggregate<DoorStaff>(door, *id, lag_ms_max, deadline));
+  if (auto link = recent.and_then(find)) co_return link;
+  // The link may be newer than this node's copy.
+  const auto current = co_await read_aggregate<DoorStaff>(door, *id, deadline);
+  co_return find(current);
+}
+
+Task<Seen<DoorStaff>> AdmissionService::staff(UserId seller, TimeMs deadline) {
+  return read_aggregate<DoorStaff>(queries_.door(), door_staff_of(seller), deadline);
+}
+
+Task<Seen<DoorStaff>> AdmissionService::change_staff(DoorStaffId record, DoorStaff::Command command,
+                                                     TimeMs deadline) {
+  return ask_aggregate<DoorStaff>(queries_.door(), record, std::move(command), {deadline, {}});
+}
+
+Task<Seen<Ticket>> AdmissionService::take_down(TicketId id, TimeMs deadline) {
+  const AskOptions options{deadline, {}};
+  const auto ticket = co_await market_.tickets.ask(id, Ticket::TakeDown{}, options);
+  hide_listing(id);
+  const auto& hold = ticket.state->hold;
+  if (!hold || hold->sold) co_return ticket;
+  const Order::Command end = Order::EndHold{/*by_operator=*/true};
+  const auto ended = co_await attempt(market_.orders.ask(hold->order, end, options));
+  if (!ended && std::holds_alternative<Failure>(ended.error().why))
+    co_return failed_with(Failure::unknown);
+  co_return ticket;
+}
+
+Task<> AdmissionService::refresh_takedowns() {
+  return from_callback<std::monostate>(
+      [this](Callback<std::monostate> done) { join_refresh(std::move(done)); });
+}
+
+// Concurrent callers share one read.
+void AdmissionService::join_refresh(Callback<std::monostate> done) {
+  if (queries_.holds_all() && queries_.door().runtime().journal.has_feed())
+    return done(std::monostate{});
+  const auto asked_at = Steady::now();
+  std::unique_lock lock{mutex_};
+  if (asked_at < takedowns_expire_) {
+    lock.unlock();
+    return done(std::monostate{});
+  }
+  refreshing_.push_back(std::move(done));
+  if (refreshing_.size() > 1) return;
+  lock.unlock();
+  read_all_takedowns().start([this, asked_at](const Answered<std::monostate>& outcome) {
+    end_refresh(asked_at, outcome);
+  });
+}
+
+void AdmissionService::end_refresh(Steady::time_point asked_at,
+                                   const Answered<std::monostate>& outcome) {
+  std::unique_lock lock{mutex_};
+  if (outcome) takedowns_expire_ = asked_at + admission_detail::cache_life;
+  const auto waiting = std::exchange(refreshing_, {});
+  lock.unlock();
+  for (const auto& done : waiting) done(outcome);
+}
+
+Task<> AdmissionService::read_all_takedowns() {
+  co_await read_takedowns(Takedown::ticket);
+  co_await read_takedowns(Takedown::show);
+  co_return {};
+}
+
+Task<> AdmissionService::read_takedowns(Takedown kind) {
+  PageRequest wanted{admission_detail::takedowns_per_page, {}, "takedowns"};
+  do {
+    const auto page = co_await takedowns(kind, wanted);
+    for (const TicketId& id : page.rows) hide_listing(id);
+    wanted.after = page.next;
+  } while (wanted.after);
+  co_return {};
+}
 
 Answered<Pass> holders_pass(const TicketId& id, Ticket::State ticket,
                             const TicketKeys::State& keys) {
@@ -281,7 +249,7 @@ Answered<Pass> holders_pass(const TicketId& id, Ticket::State ticket,
 std::unique_ptr<AdmissionService> make_admission_service(Market& market, RemoteQueries& queries,
                                                          const ListReaders& readers,
                                                          KeyRing& keys) {
-  return std::make_unique<admission_detail::Service>(market, queries, readers, keys);
+  return std::make_unique<AdmissionService>(market, queries, readers, keys);
 }
 
 template struct Compiled<DoorStaff>;

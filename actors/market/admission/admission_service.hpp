@@ -1,12 +1,14 @@
-// Codes, keys, staff links and takedowns. Tasks behave as in market.hpp. While a cluster still
-// has nodes of an older version, calls fail with Failure::unavailable.
+// Codes, keys, staff links and takedowns. Tasks behave as in market.hpp.
 #pragma once
 
+#include <chrono>
 #include <memory>
+#include <mutex>
 #include <string>
 #include <vector>
 
 #include "actors/market/admission/key_ring.hpp"
+#include "actors/market/admission/test_sales.hpp"
 #include "actors/market/domain/admission/door_staff.hpp"
 #include "actors/market/market.hpp"
 #include "actors/runtime/tasks/task.hpp"
@@ -15,7 +17,6 @@ namespace usher {
 
 class ListReaders;
 class RemoteQueries;
-class TestSaleCache;
 struct OrderWithTickets;
 
 // A sold ticket as one user may see it.
@@ -48,37 +49,60 @@ class AdmissionService {
   // How old a node's copy of the keys or of a staff link may be.
   static constexpr DurationMs lag_ms_max = KeyRing::lag_ms_max;
 
-  virtual ~AdmissionService() = default;
+  // Defines its queries. The arguments must outlive the service.
+  AdmissionService(Market& market, RemoteQueries& queries, const ListReaders& readers,
+                   KeyRing& keys);
 
   // For its buyer, all tickets of a complete order. For others, those that they hold, or not_owner.
-  virtual Task<std::vector<Pass>> passes_of(OrderId order, UserId user, TimeMs deadline) = 0;
+  Task<std::vector<Pass>> passes_of(OrderId id, UserId user, TimeMs deadline);
   // The same for an order that has just been read.
-  virtual Task<std::vector<Pass>> passes_of(OrderId order, OrderWithTickets found, UserId user,
-                                            TimeMs deadline) = 0;
+  Task<std::vector<Pass>> passes_of(OrderId id, OrderWithTickets found, UserId user,
+                                    TimeMs deadline);
   // not_owner unless the user is the last holder.
-  virtual Task<Pass> pass_of(TicketId ticket, UserId user, TimeMs deadline) = 0;
+  Task<Pass> pass_of(TicketId id, UserId user, TimeMs deadline);
   // Removes the codes of transferred tickets if the shop sends mail and
   // the user's address is not confirmed. The two calls above have done so.
-  virtual Task<std::vector<Pass>> withhold_codes(UserId user, std::vector<Pass> passes) = 0;
+  Task<std::vector<Pass>> withhold_codes(UserId user, std::vector<Pass> passes);
   // Newest first. `page.limit` counts what is examined, so a page may have any number of rows.
-  virtual Task<Page<TicketRow>> tickets(TicketSelection selection, PageRequest page) = 0;
+  Task<Page<TicketRow>> tickets(TicketSelection selection, PageRequest page);
 
-  [[nodiscard]] virtual KeyRing& keys() = 0;
-  [[nodiscard]] virtual TestSaleCache& test_sales() = 0;
+  [[nodiscard]] KeyRing& keys() { return keys_; }
+  [[nodiscard]] TestSaleCache& test_sales() { return test_sales_; }
 
   // The link of this token, or not_found.
-  virtual Task<StaffLink> staff_link(std::string token, TimeMs deadline) = 0;
-  virtual Task<Seen<DoorStaff>> staff(UserId seller, TimeMs deadline) = 0;
+  Task<StaffLink> staff_link(std::string token, TimeMs deadline);
+  Task<Seen<DoorStaff>> staff(UserId seller, TimeMs deadline);
   // One record. Use staff_links.hpp, which keeps a link and its copy together.
-  virtual Task<Seen<DoorStaff>> change_staff(DoorStaffId record, DoorStaff::Command command,
-                                             TimeMs deadline) = 0;
+  Task<Seen<DoorStaff>> change_staff(DoorStaffId record, DoorStaff::Command command,
+                                     TimeMs deadline);
 
   // Also cancels the ticket's unpaid order, unless a payment is in flight.
-  virtual Task<Seen<Ticket>> take_down(TicketId ticket, TimeMs deadline) = 0;
-  // The orders that a takedown ended below cluster version 13. It is paged like tickets().
-  virtual Task<Page<OrderRow>> missed_takedowns(PageRequest page) = 0;
+  Task<Seen<Ticket>> take_down(TicketId id, TimeMs deadline);
   // Brings hidden_listings.hpp up to date with the shards that this node does not store.
-  virtual Task<> refresh_takedowns() = 0;
+  Task<> refresh_takedowns();
+
+ private:
+  using Steady = std::chrono::steady_clock;
+  enum class Takedown { ticket, show };
+
+  // admission_lists.cpp defines these two, and tickets().
+  void define_queries();
+  // A show is given as a ticket id with its bytes, as hidden_listings.hpp keeps it.
+  Task<Page<TicketId>> takedowns(Takedown kind, PageRequest page);
+
+  void join_refresh(Callback<std::monostate> done);
+  void end_refresh(Steady::time_point asked_at, const Answered<std::monostate>& outcome);
+  Task<> read_all_takedowns();
+  Task<> read_takedowns(Takedown kind);
+
+  Market& market_;
+  RemoteQueries& queries_;
+  const ListReaders& readers_;
+  KeyRing& keys_;
+  TestSaleCache test_sales_;
+  std::mutex mutex_;  // guards the members below
+  Steady::time_point takedowns_expire_;
+  std::vector<Callback<std::monostate>> refreshing_;
 };
 
 // The pass of the ticket's holder. It fails if this node cannot decrypt the key that signs its
@@ -86,7 +110,6 @@ class AdmissionService {
 [[nodiscard]] Answered<Pass> holders_pass(const TicketId& id, Ticket::State ticket,
                                           const TicketKeys::State& keys);
 
-// Defines its queries. The arguments must outlive the service.
 [[nodiscard]] std::unique_ptr<AdmissionService> make_admission_service(Market& market,
                                                                        RemoteQueries& queries,
                                                                        const ListReaders& readers,

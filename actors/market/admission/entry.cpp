@@ -6,7 +6,6 @@
 
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/admission/test_sales.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
@@ -56,7 +55,6 @@ std::vector<Ticket::EntryTimes> door_times(const ShowSummary& show, TimeMs at, D
 }
 
 Task<Seen<Ticket>> admit_ticket(Invocation call, TicketId id, Ticket::CheckIn scan) {
-  if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
   if (takes_real_money(call.market)) {
     const auto ticket = co_await call.market.tickets.get(id, call.deadline());
     // A code belongs to one sale, so a resale after this read cannot make it valid. The ticket's

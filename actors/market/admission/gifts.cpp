@@ -5,8 +5,6 @@
 #include "actors/market/accounts/account_service.hpp"
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/core/answers.hpp"
-#include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
@@ -38,7 +36,6 @@ Task<Seen<Ticket>> read_for_giver(Invocation call, TicketId id) {
 }  // namespace gift_steps
 
 Task<> offer_gift(Invocation call, GiftId gift, std::vector<TicketId> tickets, std::string email) {
-  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
   Mail::Queue mail{{MailKind::gift, call.user(), gift.hex(), {}, {}, tickets.size()}, email};
   std::vector<Task<Seen<Ticket>>> offers;
   for (const TicketId& id : tickets) {

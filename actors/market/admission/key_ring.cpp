@@ -78,7 +78,6 @@ Seen<TicketKeys> KeyRing::learn(const Seen<TicketKeys>& stored, Steady::time_poi
 }
 
 Task<Seen<TicketKeys>> KeyRing::get(bool may_be_cached, TimeMs deadline) {
-  if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
   // The runtime's steady clock, which a simulation controls.
   const auto& forwarding = queries_.runtime().forwarding;
   const auto asked_at = forwarding
@@ -104,9 +103,8 @@ Task<Seen<TicketKeys>> KeyRing::get(bool may_be_cached, TimeMs deadline) {
 }
 
 Task<Seen<TicketKeys>> KeyRing::change(TicketKeys::Command command, TimeMs deadline) {
-  if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
   auto* add = std::get_if<TicketKeys::Add>(&command);
-  if (add && !data_keys_.empty() && all_nodes_read_release_0_4()) {
+  if (add && !data_keys_.empty()) {
     auto& seed = add->key.seed;
     std::string sealed =
         seal(key_ring::secret_from(data_keys_.front()), std::string{seed.begin(), seed.end()});
@@ -136,7 +134,7 @@ void KeyRing::refresh() {
   std::unique_lock lock{mutex_};
   const Seen<TicketKeys> stored = stored_;
   lock.unlock();
-  if (!stored.state || !all_nodes_read_release_0_4()) return;
+  if (!stored.state) return;
   ByteWriter news;
   news.raw(key_ring::news_prefix).varint(stored.version).text(encode_state(*stored.state));
   runtime.forwarding->tell_others(news.take());

@@ -1,7 +1,6 @@
 #include "actors/market/admission/resale.hpp"
 
 #include "actors/market/admission/test_sales.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/contact.hpp"
 #include "actors/market/domain/sales/position.hpp"
@@ -20,9 +19,9 @@ std::unexpected<Refusal> refusal_during(Ticket::Restriction restriction) {
                      phrase("A ticket cannot be resold while its payment is disputed"));
 }
 
-// Without payouts the reseller is paid by a refund, so the payment must have that much left. Below
-// cluster version 13, only the order knows of a requested refund or a dispute. The ticket checks
-// all other limits, and they come first.
+// Without payouts the reseller is paid by a refund, so the payment must have that much left. A
+// refund request or dispute that releases up to 0.3.0 stored is known only to the order. The ticket
+// checks all other limits, and they come first.
 Task<Ticket::OfferResale> if_order_allows(Invocation call, Pass pass, Ticket::OfferResale offer) {
   const auto decided = Ticket::decide(&pass.ticket, offer, call.market.now());
   if (!decided && decided.error() == Rejection::payment_disputed)
@@ -69,11 +68,6 @@ Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, 
   offer.until = show.trade_ends_at;
   if (!by_payout) offer.fee = resale_fee(price, show.resale_fee, cost);
   co_return co_await if_order_allows(call, pass, offer);
-}
-
-Ticket::Command resale_withdrawal(const UserId& holder) {
-  if (all_nodes_read_release_0_4()) return Ticket::WithdrawResale{holder};
-  return Ticket::EndResale{holder};
 }
 
 }  // namespace usher

@@ -10,7 +10,5 @@ namespace usher {
 // The command for the ticket, with its show's price cap and deadline. Rejections include
 // resale_closed, refund_in_progress and payment_disputed.
 Task<Ticket::OfferResale> resale_offer(Invocation call, Pass pass, Money price, bool by_payout);
-// Below cluster version 13, this command is rejected while the offer is reserved.
-[[nodiscard]] Ticket::Command resale_withdrawal(const UserId& holder);
 
 }  // namespace usher

@@ -41,8 +41,7 @@ Task<> remove_copy(Invocation call, StaffLink link) {
 
 DoorStaffId record_for(const Ticket::Staff& staff) {
   const DoorStaffId own = door_staff_of(staff.seller);
-  // A node of an earlier release would revoke the link and leave its copy.
-  if (!staff.show || !all_nodes_read_release_0_4()) return own;
+  if (!staff.show) return own;
   constexpr std::size_t slot_at = 4;  // see Id::mint
   DoorStaffId::Bytes bytes = own.bytes();
   std::copy_n(&staff.show->bytes()[slot_at], sizeof(Slot), &bytes[slot_at]);
@@ -51,6 +50,8 @@ DoorStaffId record_for(const Ticket::Staff& staff) {
 
 Task<Seen<DoorStaff>> grant_staff_link(Invocation call, DoorStaffId named, StaffLink link) {
   const DoorStaffId own = door_staff_of(link.staff.seller);
+  // During a rolling upgrade the link is granted without its creator, instead of being refused.
+  if (!all_nodes_read_release_0_6()) link.by.reset();
   const DoorStaff::Command grant = DoorStaff::Grant{link};
   auto granted = co_await staff_links::change(call, own, grant);
   if (named == own) co_return granted;

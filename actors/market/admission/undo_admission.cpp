@@ -1,6 +1,5 @@
 #include "actors/market/admission/undo_admission.hpp"
 
-#include "actors/market/core/codec.hpp"
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
@@ -9,11 +8,9 @@ namespace usher {
 
 Task<Seen<Ticket>> undo_admission(Invocation call, TicketId id, Ticket::UndoCheckIn undo,
                                   std::optional<Version> if_version) {
-  if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
   const Ticket::Command command = std::move(undo);
   const AskOptions options{call.deadline(), if_version};
   auto ticket = co_await call.market.tickets.ask(id, command, options);
-  if (!all_nodes_read_release_0_4()) co_return ticket;
   const Ticket::State& state = *ticket.state;
   const Ticket::Hold* sale = state.sale();
   if (!sale || state.admission || state.resales.empty()) co_return ticket;

@@ -311,7 +311,7 @@ struct QueryNumber {
     mail_of_order = 67,
     ticket_pdf = 68,
     missed_edits = 69,
-    missed_takedowns = 70,
+    missed_takedowns = 70,  // reserved: no longer answered
     waiters = 71,
     unpaid_orders = 72,
     order_table = 73,
