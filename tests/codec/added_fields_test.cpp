@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/domain/sales/order.hpp"
+#include "actors/market/domain/ledger/treasury.hpp"
 #include "actors/runtime/codec/versioned.hpp"
 #include "base/hex.hpp"
 #include "tests/support/dice.hpp"
@@ -12,38 +12,38 @@ namespace added_fields_test {
 using namespace usher;
 using test::Dice;
 
-namespace v12 {
-struct Part {
-  std::string name;
-  bool operator==(const Part&) const = default;
-};
-}  // namespace v12
-
-namespace v13 {
-struct Image {
-  std::string url;
-  bool operator==(const Image&) const = default;
-};
-struct Part {
-  std::string name;
-  AddedField<Image, 13> image = {};
-  bool operator==(const Part&) const = default;
-};
-}  // namespace v13
-
 namespace v14 {
-struct Image {
-  std::string url;
-  AddedField<bool, 14> is_wide = {};
-  bool operator==(const Image&) const = default;
-};
 struct Part {
   std::string name;
-  AddedField<Image, 13> image = {};
-  AddedField<std::uint64_t, 14> age = {};
   bool operator==(const Part&) const = default;
 };
 }  // namespace v14
+
+namespace v15 {
+struct Image {
+  std::string url;
+  bool operator==(const Image&) const = default;
+};
+struct Part {
+  std::string name;
+  AddedField<Image, 15> image = {};
+  bool operator==(const Part&) const = default;
+};
+}  // namespace v15
+
+namespace v16 {
+struct Image {
+  std::string url;
+  AddedField<bool, 16> is_wide = {};
+  bool operator==(const Image&) const = default;
+};
+struct Part {
+  std::string name;
+  AddedField<Image, 15> image = {};
+  AddedField<std::uint64_t, 16> age = {};
+  bool operator==(const Part&) const = default;
+};
+}  // namespace v16
 
 template <class Part>
 struct Whole {
@@ -53,7 +53,7 @@ struct Whole {
   std::variant<bool, Part> either;
   bool operator==(const Whole&) const = default;
 };
-using Newest = Whole<v14::Part>;
+using Newest = Whole<v16::Part>;
 
 // A node that has just started in a cluster of this version.
 struct NodeAt {
@@ -74,9 +74,9 @@ Whole<Part> drawn(test::Seed seed) {
   const auto draw_part = [&] {
     Part part{dice.bytes(3)};
     [[maybe_unused]] const std::uint64_t bits = dice.bits();
-    if constexpr (Version >= 13)
+    if constexpr (Version >= 15)
       if (bits & 1) part.image.emplace().url.assign(bits % 3, 'u');
-    if constexpr (Version >= 14) {
+    if constexpr (Version >= 16) {
       if (part.image && (bits & 2)) part.image->is_wide = (bits & 4) != 0;
       if (bits & 8) part.age = bits % 300;
     }
@@ -101,7 +101,7 @@ template <class OldPart, int Version>
 void check_against_release() {
   for (test::Seed seed = 0; seed < seeds; ++seed) {
     CAPTURE(seed);
-    const Newest full = drawn<v14::Part, 14>(seed), reduced = drawn<v14::Part, Version>(seed);
+    const Newest full = drawn<v16::Part, 16>(seed), reduced = drawn<v16::Part, Version>(seed);
     const std::string old_bytes = write_versioned_state(drawn<OldPart, Version>(seed));
     CHECK((read_versioned_state<Newest>(old_bytes) == reduced));
     CHECK(write_versioned_state(reduced) == old_bytes);
@@ -115,15 +115,15 @@ void check_against_release() {
 }
 
 TEST_CASE("a release with added fields reads and writes the bytes of earlier releases") {
-  check_against_release<v12::Part, 12>();
-  check_against_release<v13::Part, 13>();
+  check_against_release<v14::Part, 14>();
+  check_against_release<v15::Part, 15>();
 }
 
 TEST_CASE("added fields survive in states and commands") {
-  using Command = std::variant<v12::Part, Newest>;
+  using Command = std::variant<v14::Part, Newest>;
   for (test::Seed seed = 0; seed < seeds; ++seed) {
     CAPTURE(seed);
-    const Newest value = drawn<v14::Part, 14>(seed);
+    const Newest value = drawn<v16::Part, 16>(seed);
     CHECK((read_versioned_state<Newest>(write_versioned_state(value)) == value));
     const Command command = value;
     CHECK((read_versioned_command<Command>(write_versioned_command(command)) == command));
@@ -135,7 +135,7 @@ TEST_CASE("damaged additions are refused, or are the only encoding of another va
   for (test::Seed seed = 0; seed < 20 * seeds; ++seed) {
     CAPTURE(seed);
     Dice dice{~seed};
-    std::string bytes = write_versioned_state(drawn<v14::Part, 14>(seed));
+    std::string bytes = write_versioned_state(drawn<v16::Part, 16>(seed));
     const std::size_t at = dice.below(bytes.size());
     CHECK(error_of<Newest>(bytes.substr(0, at)).has_value());
     bytes[at] = static_cast<char>(dice.below(6));
@@ -148,8 +148,8 @@ TEST_CASE("damaged additions are refused, or are the only encoding of another va
 }
 
 TEST_CASE("additions have the bytes of docs/internals/payload_format.md, and no others") {
-  CHECK(to_hex(write_versioned_state(v14::Part{"A"})) == "010141");
-  CHECK(to_hex(write_versioned_state(v14::Part{"A", {}, 18U})) == "8104020200120141");
+  CHECK(to_hex(write_versioned_state(v16::Part{"A"})) == "010141");
+  CHECK(to_hex(write_versioned_state(v16::Part{"A", {}, 18U})) == "8104020200120141");
   for (const std::string_view hex : {
            "81000141",                  // no entry
            "810202000141",              // an empty entry
@@ -158,31 +158,31 @@ TEST_CASE("additions have the bytes of docs/internals/payload_format.md, and no 
            "810502030012000141",        // a byte after the value
        }) {
     CAPTURE(hex);
-    CHECK((error_of<v14::Part>(from_hex(hex).value()) == CodecError::malformed));
+    CHECK((error_of<v16::Part>(from_hex(hex).value()) == CodecError::malformed));
   }
 }
 
 TEST_CASE("a node that hears late of an upgrade keeps a field that another node has written") {
-  const std::string sent = write_versioned_state(v14::Part{"A", v14::Image{"u"}});
-  const NodeAt late{12};
-  auto received = read_versioned_state<v14::Part>(sent).value();
+  const std::string sent = write_versioned_state(v16::Part{"A", v16::Image{"u"}});
+  const NodeAt late{14};
+  auto received = read_versioned_state<v16::Part>(sent).value();
   CHECK(write_versioned_state(received) == sent);
-  received.age = 18U;  // nothing has shown that all nodes read version 14
+  received.age = 18U;  // nothing has shown that all nodes read version 16
   CHECK(write_versioned_state(received) == sent);
 }
 
 TEST_CASE("a command that a release adds waits until all nodes read it") {
-  const Order::Command added = Order::EndHold{}, released = Order::CallOff{};
-  for (const std::uint16_t version : {std::uint16_t{12}, std::uint16_t{13}}) {
+  const Treasury::Command added = Treasury::SetVenue{}, released = Treasury::FinishRestore{};
+  for (const std::uint16_t version : {std::uint16_t{14}, std::uint16_t{15}}) {
     const NodeAt node{version};
-    CHECK(all_nodes_read(added) == (version == 13));
+    CHECK(all_nodes_read(added) == (version == 15));
     CHECK(all_nodes_read(released));
   }
 }
 
 TEST_CASE("an added field is assigned and compared like an optional") {
   const std::optional<std::string> text = "a";
-  AddedField<std::string, 13> field;
+  AddedField<std::string, 15> field;
   const std::optional<std::string> none;
   CHECK((field == none && none == field));
   CHECK_FALSE((field != none || none != field || field != decltype(field){}));

@@ -52,7 +52,7 @@ struct CheckOrder {
 
 TEST_CASE("a swapped, removed or new mandatory member breaks the released order") {
   const int a = 0, b = 0;
-  const AddedField<int, 13> added;
+  const AddedField<int> added;
   CHECK(keeps_order({a, b, added}, {a, b}));
   CHECK_FALSE(keeps_order({b, a}, {a, b}));
   CHECK_FALSE(keeps_order({a}, {a, b}));

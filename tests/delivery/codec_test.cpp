@@ -3,14 +3,12 @@
 
 #include <doctest/doctest.h>
 
-#include <limits>
 #include <string>
 #include <variant>
 #include <vector>
 
 #include "actors/market/domain/events/subscription.hpp"
 #include "actors/market/events/delivery/delivery.hpp"
-#include "actors/runtime/codec/forms.hpp"
 #include "base/bytes.hpp"
 
 namespace codec_test {
@@ -51,18 +49,19 @@ TEST_CASE("every command of a member is read as it was asked") {
   }
 }
 
-TEST_CASE("a node of the release before is asked as it knows it") {
+TEST_CASE("a request for events and its answer keep their schema numbers") {
+  CHECK(encode_command(Delivery::Next{7, 30'000, 64, {}, 1'000})
+            .starts_with(ByteWriter{}.u16(1).u16(3).take()));
   Delivery::State state;
   state.attempt_errors = {"blocked"};
-  cluster_version = 11;
-  const auto command = encode_command(Delivery::Next{7, 30'000, 64, {}, 1'000});
-  const auto answer = encode_state(state);
-  cluster_version = std::numeric_limits<std::uint16_t>::max();
-  CHECK(command == ByteWriter{}.u16(1).u16(2).varint(7).i64(30'000).varint(64).varint(0).take());
-  CHECK(answer == ByteWriter{}.u8(1).varint(0).i64(0).varint(0).varint(0).take());
-  CHECK(decode_command<Delivery>(command));
-  CHECK(decode_state<Delivery>(answer));
+  CHECK(encode_state(state).front() == 2);
   CHECK(decode_state<Delivery>(encode_state(state))->attempt_errors == state.attempt_errors);
+}
+
+TEST_CASE("the schemas before the newest are still read") {
+  CHECK(decode_command<Delivery>(
+      ByteWriter{}.u16(1).u16(2).varint(7).i64(30'000).varint(64).varint(0).take()));
+  CHECK(decode_state<Delivery>(ByteWriter{}.u8(1).varint(0).i64(0).varint(0).varint(0).take()));
 }
 
 TEST_CASE("the first schema of a request for events is still read") {

@@ -135,13 +135,13 @@ void check_all(std::uint16_t type, std::uint16_t schema, std::string_view payloa
 // Added fields, nested in every way that the codec supports.
 struct Part {
   std::string name;
-  AddedField<std::uint64_t, 13> age = {};
+  AddedField<std::uint64_t> age = {};
 };
 struct Whole {
   std::vector<Part> list;
   std::optional<Part> maybe;
   std::variant<bool, Part> either;
-  AddedField<Part, 14> added = {};
+  AddedField<Part, 15> added = {};
 };
 
 }  // namespace

@@ -4,12 +4,11 @@
 
 #include <doctest/doctest.h>
 
-#include <limits>
 #include <memory>
 #include <string>
 #include <vector>
 
-#include "actors/runtime/codec/forms.hpp"
+#include "base/bytes.hpp"
 
 namespace dispatcher_test {
 
@@ -514,17 +513,14 @@ TEST_CASE("a position is read as it was written, and nothing else is one") {
   CHECK_FALSE(decode_position(""));
 }
 
-TEST_CASE("a position is written as a node of the release before reads it, without its rests") {
-  Position position = beginning();
-  position.unsettled = {{3, 70'000, 2, Stage::open, 5'000}};
-  position.written_at = 99;
-  cluster_version = 8;
-  const auto bytes = encode(position);
-  cluster_version = std::numeric_limits<std::uint16_t>::max();
-  CHECK(bytes.size() < encode(position).size());
-  position.unsettled[0].rests_ms = 0;
-  position.written_at = 0;
-  CHECK(decode_position(bytes) == position);
+TEST_CASE("a stored position of the first schema is read, without rests") {
+  ByteWriter row;
+  row.u8(1).varint(4).varint(5).boolean(true).i64(wait);
+  row.varint(2).varint(8).varint(9);                       // the marks
+  row.varint(1).varint(3).varint(70'000).varint(2).u8(1);  // one unsettled event
+  row.i64(77);
+  const Position position{4, 5, true, wait, {8, 9}, {{3, 70'000, 2, Stage::open}}, 77};
+  CHECK(decode_position(row.take()) == position);
 }
 
 TEST_CASE("whoever begins anew lets an event rest for what is left") {

@@ -21,7 +21,8 @@ std::vector<ViewRow> Hosted<AuditEntry>::rows(const AuditId& id, const AuditEntr
 
 std::string slot_prefix(Slot slot) { return ByteWriter{}.u16(slot).take(); }
 
-RequestKeyId sign_up_place(Slot slot, std::uint64_t number) {
+// What a sign-up claims (Account::Registration).
+static RequestKeyId sign_up_place(Slot slot, std::uint64_t number) {
   const std::string name = ByteWriter{}.u16(slot).raw("signup").u64(number).take();
   RequestKeyId place;
   std::copy_n(name.begin(), place.bytes.size(), place.bytes.begin());

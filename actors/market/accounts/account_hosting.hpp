@@ -12,8 +12,6 @@ namespace usher {
 
 // The prefix of a slot's rows in View::accounts_by_slot.
 [[nodiscard]] std::string slot_prefix(Slot slot);
-// What a sign-up claims (Account::Registration).
-[[nodiscard]] RequestKeyId sign_up_place(Slot slot, std::uint64_t number);
 
 template <>
 struct Hosted<Account> : HostedPlainly<Account> {

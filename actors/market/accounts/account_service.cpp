@@ -4,7 +4,6 @@
 #include "actors/market/accounts/address_streams.hpp"
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/list_query.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
@@ -102,9 +101,6 @@ class Service final : public AccountService {
   }
 
   Task<Seen<Account>> ask(AccountKey id, Account::Command command, AskOptions options) override {
-    if (!all_nodes_read(command)) return answered<Seen<Account>>(awaits_upgrade());
-    if (std::holds_alternative<Account::Update>(command) && !all_nodes_read_customer_records())
-      return answered<Seen<Account>>(failed_with(Failure::unavailable));
     return ask_aggregate<Account>(queries_.door(), std::move(id), std::move(command), options);
   }
 
@@ -122,13 +118,10 @@ class Service final : public AccountService {
   Task<AccountRow> account_of(UserId user) override {
     const auto id = OrderId::parse(user.text);
     if (!id) co_return rejected_as(Rejection::not_found);
-    if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
-    if (all_nodes_read_release_0_4()) {
-      constexpr DurationMs wait_ms = 5'000;
-      const auto account = co_await attempt(get(user, queries_.runtime().clock.now_ms() + wait_ms));
-      if (account) co_return AccountRow{user, account->version, *account->state};
-      if (!is(account.error(), Rejection::not_found)) co_return std::unexpected{account.error()};
-    }
+    constexpr DurationMs wait_ms = 5'000;
+    const auto account = co_await attempt(get(user, queries_.runtime().clock.now_ms() + wait_ms));
+    if (account) co_return AccountRow{user, account->version, *account->state};
+    if (!is(account.error(), Rejection::not_found)) co_return std::unexpected{account.error()};
     co_return co_await first_of(AccountOf{*id});
   }
 

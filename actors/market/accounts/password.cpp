@@ -6,6 +6,7 @@
 
 #include <array>
 #include <charconv>
+#include <format>
 #include <optional>
 #include <vector>
 
@@ -67,9 +68,9 @@ std::string hash_password(std::string_view password, std::string_view salt,
                           const ScryptParameters& parameters) {
   const auto hash = scrypt(password, salt, parameters);
   if (!hash) return {};
-  return "scrypt$" + std::to_string(parameters.n) + "$" + std::to_string(parameters.r) + "$" +
-         std::to_string(parameters.p) + "$" + to_hex(salt) + "$" +
-         to_hex({reinterpret_cast<const char*>(hash->data()), hash->size()});
+  return std::format("scrypt${}${}${}${}${}", parameters.n, parameters.r, parameters.p,
+                     to_hex(salt),
+                     to_hex({reinterpret_cast<const char*>(hash->data()), hash->size()}));
 }
 
 bool verify_password(std::string_view password, std::string_view hash,

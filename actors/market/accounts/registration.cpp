@@ -1,9 +1,5 @@
 #include "actors/market/accounts/registration.hpp"
 
-#include "actors/market/accounts/account_hosting.hpp"
-#include "actors/market/core/codec.hpp"
-#include "actors/market/core/once.hpp"
-
 namespace usher {
 namespace registration {
 namespace {
@@ -42,38 +38,11 @@ Task<AddressHolder> holder_of(Invocation call, Email address) {
   const AccountKey name{address};
   const auto old = co_await attempt(accounts.get(name, call.deadline()));
   if (!old && !is(old.error(), Rejection::not_found)) co_return std::unexpected{old.error()};
-  AddressHolder holder;
-  if (old && !old->state->closed) holder.account = AccountRow{name, old->version, *old->state};
-  if (holder.account || !all_nodes_read_release_0_4()) co_return holder;
+  if (old && !old->state->closed)
+    co_return AddressHolder{AccountRow{name, old->version, *old->state}};
   auto found = co_await accounts.holder_of(address);
   if (!found.account || !found.account->state.alias_of) co_return found;
   co_return co_await follow_alias(call, std::move(found));
-}
-
-// Nodes learn of cluster version 13 at different times, so one may name an account by its address
-// while another names one by its id. Each looks for the other kind after its own write. At least
-// one of them finds it, and closes its account again.
-Task<Seen<Account>> withdraw(Invocation call, AccountKey key, Account::SignUp sign_up) {
-  const Account::Command close =
-      Account::Update{sign_up.user, Account::Change::close, sign_up.password_hash};
-  co_await call.market.accounts.ask(key, close, call.ask_options());
-  co_return failed_with(Failure::unavailable);
-}
-
-Task<Seen<Account>> open_by_address(Invocation call, Email address, Account::SignUp sign_up) {
-  auto opened = co_await call.market.accounts.ask(address, sign_up, call.ask_options());
-  const RequestKeyId first = sign_up_place(slot_of_text(address.text), 0);
-  const auto claimed = co_await attempt(call.market.request_keys.get(first, call.deadline()));
-  if (!claimed) co_return opened;
-  co_return co_await withdraw(call, address, sign_up);
-}
-
-Task<Seen<Account>> open_by_id(Invocation call, Email address, Account::SignUp sign_up) {
-  AccountService& accounts = call.market.accounts;
-  auto opened = co_await accounts.ask(sign_up.user, sign_up, call.ask_options());
-  const auto old = co_await attempt(accounts.get(address, call.deadline()));
-  if (!old || old->state->closed) co_return opened;
-  co_return co_await withdraw(call, sign_up.user, sign_up);
 }
 
 }  // namespace
@@ -87,15 +56,12 @@ Task<AccountRow> find_account(Invocation call, Email address) {
 }
 
 Task<Seen<Account>> open_account(Invocation call, Email address, Account::SignUp sign_up) {
-  if (!all_nodes_read_release_0_4()) {
-    sign_up.language.reset();
-    co_return co_await registration::open_by_address(call, address, sign_up);
-  }
   for (int attempts = 0; attempts < registration::attempts_max; ++attempts) {
     const auto holder = co_await registration::holder_of(call, address);
     if (holder.account) co_return rejected_as(Rejection::email_in_use);
     sign_up.registration = Account::Registration{address.text, holder.accounts_in_slot};
-    auto opened = co_await attempt(registration::open_by_id(call, address, sign_up));
+    auto opened =
+        co_await attempt(call.market.accounts.ask(sign_up.user, sign_up, call.ask_options()));
     if (opened || !is(opened.error(), Rejection::already_exists)) co_return opened;
   }
   co_return failed_with(Failure::unavailable);
@@ -131,9 +97,7 @@ Task<> close_aliases(Invocation call, Account::State account) {
 
 std::vector<AccountKey> keys_of(const UserId& user, const std::vector<Email>& names) {
   std::vector<AccountKey> keys;
-  // A node of an earlier release would look for this key in another shard.
-  if (AccountKey key{user}; key.id() && all_nodes_read_release_0_4())
-    keys.push_back(std::move(key));
+  if (AccountKey key{user}; key.id()) keys.push_back(std::move(key));
   keys.insert(keys.end(), names.begin(), names.end());
   return keys;
 }

@@ -5,24 +5,26 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <format>
 #include <map>
 
 #include "actors/market/core/sealing.hpp"
 #include "actors/runtime/codec/forms.hpp"
+#include "base/byte_order_mark.hpp"
 #include "base/hex.hpp"
 
 namespace usher {
 namespace {
 
 std::string purpose_key(std::string_view key, std::string_view purpose) {
-  return to_hex(hmac_of(key_for_signing(key), "usher token " + std::string{purpose}));
+  return to_hex(hmac_of(without_bom(key), "usher token " + std::string{purpose}));
 }
 
 // Every request of a guest has a signed ID, so each thread keeps the few keys that sign them.
 const std::string& signed_id_key(std::string_view key) {
   constexpr std::size_t kept_keys_max = 8;
   thread_local std::map<std::string, std::string, std::less<>> kept;
-  const std::string_view signing_key = key_for_signing(key);
+  const std::string_view signing_key = without_bom(key);
   if (const auto found = kept.find(signing_key); found != kept.end()) return found->second;
   if (kept.size() == kept_keys_max) kept.clear();
   return kept.emplace(signing_key, purpose_key(key, "signed id")).first->second;
@@ -93,7 +95,7 @@ std::string operator_link_token(std::string_view key, OperatorLink kind, const s
                                 TimeMs until) {
   const UserId mark{std::string{operator_marks.at(static_cast<std::size_t>(kind))}};
   // Like a mail's id, this names the link when it is used up.
-  const std::string name = mark.text + ' ' + std::to_string(until);
+  const std::string name = std::format("{} {}", mark.text, until);
   return link_token(key, MailKind::sign_in_link, {mark, to_hex(hmac_of(name, address)), address},
                     until);
 }
@@ -153,7 +155,7 @@ std::optional<SignedId> read_signed_id(std::string_view key, TokenKind kind,
 }
 
 std::uint64_t visitor_id(std::string_view key, const RoomId& room, const UserId& user) {
-  const std::string hash = hmac_of(key_for_signing(key), "usher visitor " + room.hex() + user.text);
+  const std::string hash = hmac_of(without_bom(key), "usher visitor " + room.hex() + user.text);
   return ByteReader{hash}.u64();
 }
 

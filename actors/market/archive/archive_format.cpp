@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <format>
 #include <utility>
 
 #include "base/bytes.hpp"
@@ -18,8 +19,7 @@ constexpr std::size_t time_digits = 13, history_digits = 8, segment_digits = 10;
 
 // So that names sort as numbers do.
 std::string padded(std::uint64_t number, std::size_t width) {
-  const std::string digits = std::to_string(number);
-  return std::string(width - std::min(width, digits.size()), '0') + digits;
+  return std::format("{:0{}}", number, width);
 }
 
 void put_texts(ByteWriter& out, const std::vector<std::string>& texts) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <format>
 #include <string_view>
 #include <thread>
 #include <utility>
@@ -146,11 +147,10 @@ class S3 final : public Bucket {
 
   [[nodiscard]] std::unexpected<std::string> fault(const std::string& what,
                                                    const Answer& answer) const {
-    const std::string why = answer ? "status " + std::to_string(answer->status) + " " +
-                                         code_in(*answer) + std::string{advice_on(code_in(*answer))}
+    const std::string why = answer ? std::format("status {} {}{}", answer->status, code_in(*answer),
+                                                 advice_on(code_in(*answer)))
                                    : answer.error().why;
-    return std::unexpected{"cannot " + what + " " + options_.url + ": " +
-                           std::string{trimmed(why)}};
+    return std::unexpected{std::format("cannot {} {}: {}", what, options_.url, trimmed(why))};
   }
 
   // 409 says that another request for the object was under way.

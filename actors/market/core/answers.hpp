@@ -33,14 +33,13 @@ struct SellerPeriod {
   TimeMs until = 0;  // exclusive
 };
 
-// Gives a rejection its message for the user. The phrase travels in `code`, where a node of release
-// 0.4.0 ignores it, and its English text in `detail`, which such a node shows.
+// Gives a rejection its message for the user, in place of any detail. The phrase travels in `code`.
 inline void set_message(Refusal& refusal, const Phrase& message) {
-  refusal.detail = message.english();
+  refusal.detail.clear();
   refusal.code = message.bytes();
 }
 
-// Empty if the refusal has none, as when it comes from a node of release 0.4.0.
+// Empty if the refusal has none.
 [[nodiscard]] inline Phrase message_of(const Refusal& refusal) {
   return Phrase::from_bytes(refusal.code);
 }
@@ -58,8 +57,7 @@ inline void set_message(Refusal& refusal, const Phrase& message) {
   return refused;
 }
 
-// Names the field of the request that a rejection is about. It takes the place of the English text,
-// so the refusal must not go to a node of release 0.4.0.
+// Names the field of the request that a rejection is about.
 inline constexpr char field_mark = '\x1f';
 [[nodiscard]] inline std::unexpected<Refusal> at_field(Refusal refusal, const std::string& field) {
   if (std::holds_alternative<Rejection>(refusal.why)) refusal.detail = field_mark + field;

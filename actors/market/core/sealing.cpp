@@ -9,7 +9,6 @@
 #include <array>
 #include <memory>
 
-#include "actors/runtime/codec/forms.hpp"
 #include "base/byte_order_mark.hpp"
 
 namespace usher {
@@ -126,14 +125,12 @@ static std::optional<std::string> unseal_exactly(std::string_view key, std::stri
   return is_done ? std::optional{secret} : std::nullopt;
 }
 
+// Release 0.2.0 sealed secrets under the key including its byte order mark, if it had one.
 std::optional<std::string> unseal(std::string_view key, std::string_view sealed) {
   if (auto secret = unseal_exactly(key, sealed)) return secret;
-  return unseal_exactly(with_bom_toggled(key), sealed);
-}
-
-std::string_view key_for_signing(std::string_view key) {
-  constexpr std::uint16_t accepts_both_since = 12;
-  return cluster_version >= accepts_both_since ? without_bom(key) : key;
+  const bool has_bom = key.starts_with(utf8_bom) && key != utf8_bom;
+  if (has_bom) return unseal_exactly(without_bom(key), sealed);
+  return unseal_exactly(std::string{utf8_bom}.append(key), sealed);
 }
 
 }  // namespace usher

@@ -13,9 +13,6 @@ namespace usher {
 // nullopt: it was sealed with another key, or is damaged.
 [[nodiscard]] std::optional<std::string> unseal(std::string_view key, std::string_view sealed);
 
-// JWT_KEY without its byte order mark, once every node accepts that (base/byte_order_mark.hpp).
-[[nodiscard]] std::string_view key_for_signing(std::string_view key);
-
 // HMAC-SHA256.
 [[nodiscard]] std::string hmac_of(std::string_view key, std::string_view text);
 

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "actors/market/admission/staff_links.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/customers/activity.hpp"
 #include "actors/market/customers/memberships.hpp"
 #include "actors/market/domain/sales/basket_money.hpp"
@@ -95,7 +94,6 @@ Step stop_trading(Invocation call, UserId user, activity::Visit<TicketRow> on_li
 }  // namespace blocking
 
 Task<> stop_activity(Invocation call, UserId user) {
-  if (!all_nodes_read_release_0_4()) co_return {};
   co_await blocking::stop_trading(call, user, blocking::suspend_listing);
   co_await revoke_staff_links(call, user);
   co_await activity::block_organisations(call, user, stop_activity);
@@ -103,12 +101,10 @@ Task<> stop_activity(Invocation call, UserId user) {
 }
 
 Task<> stop_late_activity(Invocation call, UserId user) {
-  if (!all_nodes_read_release_0_4()) co_return {};
   co_return co_await blocking::stop_trading(call, user, blocking::suspend_unsold_listing);
 }
 
 Task<> resume_listings(Invocation call, UserId user) {
-  if (!all_nodes_read_release_0_4()) co_return {};
   co_await activity::each_listing(call, user, blocking::resume_listing);
   co_await activity::unblock_organisations(call, user, resume_listings);
   co_return {};

@@ -1,5 +1,5 @@
 // What a block does beyond ending the account's sessions. The calls are for the operator, and
-// can be repeated after a failure. Below cluster version 13 they do nothing.
+// can be repeated after a failure.
 #pragma once
 
 #include "actors/market/market.hpp"

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "actors/market/accounts/registration.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/customers/activity.hpp"
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/customers/memberships.hpp"
@@ -69,7 +68,7 @@ activity::Step end_resale(Invocation call, UserId holder, TicketRow ticket) {
 
 // The operator may give up a debt. Test payments leave none in a live shop.
 activity::Step require_no_debt(Invocation call, UserId seller) {
-  if (call.caller.is_operator || !all_nodes_read_release_0_4()) co_return {};
+  if (call.caller.is_operator) co_return {};
   const auto sums = co_await sums_of(call, seller, call.market.ledger.gateway().mode());
   if (sums.all[LedgerAccount::gift_cards] < 0)
     co_return rejected_as(Rejection::account_in_use,
@@ -116,7 +115,6 @@ activity::Step require_delivered(Invocation call, UserId user) {
 Task<Seen<Account>> close_account(Invocation call, AccountRow account, DurationMs grace_ms) {
   if (!may(call.caller, Action::close_account, account.state.user))
     co_return rejected_as(Rejection::not_owner);
-  if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
   const UserId user = account.state.user;
   co_await account_closing::require_no_operator(call, user);
   co_await activity::each_order(call, user, account_closing::require_ended);
@@ -131,7 +129,7 @@ Task<Seen<Account>> close_account(Invocation call, AccountRow account, DurationM
 
   Account::Update close{user, Account::Change::close, account.state.password_hash};
   if (call.caller.is_operator) close.by_operator = true;
-  if (all_nodes_read_release_0_4()) close.grace_ms = grace_ms;
+  close.grace_ms = grace_ms;
   auto closed = co_await attempt(call.market.accounts.ask(account.id, close, call.ask_options()));
   if (!closed && std::holds_alternative<Rejection>(closed.error().why))
     co_return rejected_as(Rejection::not_owner);

@@ -1,5 +1,6 @@
 #include "actors/market/customers/operators.hpp"
 
+#include <format>
 #include <set>
 #include <utility>
 
@@ -51,7 +52,7 @@ Task<> mail_operator_change(Invocation call, MailKind kind, UserId concerned) {
   std::set<UserId> users;
   if (identity.operators) users.insert(identity.operators->begin(), identity.operators->end());
   users.insert(concerned);
-  const std::string name = concerned.text + ' ' + std::to_string(call.market.now());
+  const std::string name = std::format("{} {}", concerned.text, call.market.now());
   for (const UserId& user : users) {
     MailRequest request{kind, user};
     request.quantity = user == concerned ? 1 : 0;
@@ -66,7 +67,7 @@ Task<> mail_health_failure(Invocation call, std::string item, std::string text) 
   constexpr DurationMs day_ms = 86'400'000;
   const auto identity = co_await call.market.identity.current(call);
   if (!identity.operators) co_return rejected_as(Rejection::not_found);
-  const std::string name = item + ' ' + std::to_string(call.market.now() / day_ms);
+  const std::string name = std::format("{} {}", item, call.market.now() / day_ms);
   for (const UserId& user : *identity.operators) {
     const Mail::Command queue = Mail::Queue{{MailKind::health_failed, user, item, text}};
     co_await call.market.outbox.ask(id_from_hash<MailId>(user.text, name), queue,

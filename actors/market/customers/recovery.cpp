@@ -1,7 +1,6 @@
 #include "actors/market/customers/recovery.hpp"
 
 #include "actors/market/admission/staff_links.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/customers/team_changes.hpp"
 #include "actors/market/organisations/founding.hpp"
@@ -10,7 +9,6 @@
 namespace usher {
 
 Task<> end_grants(Invocation call, UserId user) {
-  if (!all_nodes_read_release_0_5()) co_return {};
   co_await revoke_staff_links_made_by(call, user);
   co_await distrust_member(call, user, /*has_changed_hands=*/true);
   co_return co_await revoke_staff_links(call, user);

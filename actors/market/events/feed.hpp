@@ -39,8 +39,7 @@ struct FeedEntry {
   std::variant<std::monostate, Happened<Ticket>, Happened<Order>, Happened<Seller>> what;
 };
 
-// Only records that need cluster version 13 are published. An older node, which has no subject for
-// them, therefore never has to deliver one, and the history of an earlier release gains no events.
+// Only records that exist since release 0.4.0 are published, so older history gains no events.
 [[nodiscard]] inline bool is_published(const Order::RefundChanged& changed) {
   return changed.entry && (!changed.entry->source || changed.entry->source->has_tickets());
 }

@@ -4,7 +4,6 @@
 
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/sealing.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/identity/identity_hosting.hpp"
 #include "actors/runtime/door.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
@@ -15,13 +14,6 @@ namespace identity_steps {
 namespace {
 
 constexpr DurationMs read_ms_max = 500;
-
-template <class A>
-Task<Seen<A>> asking(Door& door, typename A::Key id, typename A::Command command,
-                     AskOptions options) {
-  if (!all_nodes_read(command)) return answered<Seen<A>>(awaits_upgrade());
-  return ask_aggregate<A>(door, id, std::move(command), options);
-}
 
 }  // namespace
 }  // namespace identity_steps
@@ -42,7 +34,7 @@ bool IdentityService::is_due() {
 }
 
 Task<IdentityService::Shared> IdentityService::brand(Invocation call) {
-  if (!all_nodes_read_release_0_4() || !is_due()) co_return known();
+  if (!is_due()) co_return known();
   call.step_ms = identity_steps::read_ms_max;
   const auto identity = co_await attempt(
       read_recent_aggregate<ShopIdentity>(door_, {}, lag_ms_max / 2, call.deadline()));
@@ -51,7 +43,6 @@ Task<IdentityService::Shared> IdentityService::brand(Invocation call) {
 }
 
 Task<ShopIdentity::State> IdentityService::current(Invocation call) {
-  if (!all_nodes_read_release_0_4()) co_return ShopIdentity::State{};
   const auto identity = co_await attempt(read_aggregate<ShopIdentity>(door_, {}, call.deadline()));
   if (identity) co_return *identity->state;
   if (is(identity.error(), Rejection::not_found)) co_return ShopIdentity::State{};
@@ -82,8 +73,7 @@ Task<IdentityService::Shared> IdentityService::remember(Invocation call,
 
 Task<IdentityService::Shared> IdentityService::change(Invocation call,
                                                       ShopIdentity::Command command) {
-  const auto changed =
-      co_await identity_steps::asking<ShopIdentity>(door_, {}, command, call.ask_options());
+  const auto changed = co_await ask_aggregate<ShopIdentity>(door_, {}, command, call.ask_options());
   co_return co_await remember(call, changed);
 }
 
@@ -98,13 +88,11 @@ Task<ShopFileId> IdentityService::store_file(Invocation call, ShopPart part,
                                              std::string bytes) const {
   const auto id = id_from_hash<ShopFileId>(name_of(part), bytes);
   const ShopFile::Command store = ShopFile::Store{{std::move(bytes), part}};
-  co_await identity_steps::asking<ShopFile>(door_, id, store, call.ask_options());
+  co_await ask_aggregate<ShopFile>(door_, id, store, call.ask_options());
   co_return id;
 }
 
 Task<Seen<ShopFile>> IdentityService::get_file(ShopFileId id, TimeMs deadline) const {
-  if (!all_nodes_read_release_0_4())
-    return answered<Seen<ShopFile>>(rejected_as(Rejection::not_found));
   return read_aggregate<ShopFile>(door_, id, deadline);
 }
 

@@ -1,6 +1,7 @@
 #include "actors/market/mail/mail_facts.hpp"
 
 #include <algorithm>
+#include <format>
 #include <map>
 #include <memory>
 #include <utility>
@@ -168,7 +169,7 @@ std::vector<std::string> seats_of(const Order::State& order, const Language& lan
   }
   if (seats.empty()) return seats;
   for (const auto& [category, count] : standing)
-    seats.push_back(std::to_string(count) + " × " + category);
+    seats.push_back(std::format("{} × {}", count, category));
   return seats;
 }
 

@@ -3,7 +3,6 @@
 
 #include <vector>
 
-#include "actors/market/core/codec.hpp"
 #include "actors/runtime/runtime.hpp"
 
 namespace usher {
@@ -20,7 +19,7 @@ class MailShards {
     ShardSet own;
     for (ShardNumber shard = 0; shard < runtime_.shards.count(); ++shard) {
       Term& term = terms_[shard];
-      if (const Epoch epoch = epoch_for(shard); epoch != term.epoch) term = {epoch, now};
+      if (const Epoch epoch = runtime_.epochs[shard]; epoch != term.epoch) term = {epoch, now};
       if (term.epoch != 0 && (!runtime_.forwarding || now - term.since >= handover_ms))
         own.push_back(shard);
     }
@@ -30,7 +29,7 @@ class MailShards {
   // False if another node may have sent the slot's mail since the last update().
   [[nodiscard]] bool still_has(Slot slot) const {
     const ShardNumber shard = runtime_.shards.shard_of(slot);
-    return terms_[shard].epoch != 0 && terms_[shard].epoch == epoch_for(shard);
+    return terms_[shard].epoch != 0 && terms_[shard].epoch == runtime_.epochs[shard];
   }
 
  private:
@@ -38,11 +37,6 @@ class MailShards {
     Epoch epoch = 0;
     TimeMs since = 0;
   };
-
-  // Release 0.4.0 leaves all mail to the leader of the first live shard.
-  [[nodiscard]] Epoch epoch_for(ShardNumber shard) const {
-    return runtime_.epochs[all_nodes_read_release_0_5() ? shard : runtime_.live_shards().front()];
-  }
 
   const Runtime& runtime_;
   std::vector<Term> terms_;  // by shard

@@ -1,5 +1,7 @@
 #include "actors/market/mail/mail_texts.hpp"
 
+#include <format>
+
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/mail/account_texts.hpp"
 #include "actors/market/mail/basket_mail.hpp"
@@ -251,7 +253,7 @@ class OrderLetter : Letter {
   [[nodiscard]] std::string extra_lines() const {
     std::string text;
     for (const auto& [name, quantity] : details_.order.extras)
-      text += std::to_string(quantity) + " × " + one_line(name) + '\n';
+      text += std::format("{} × {}\n", quantity, one_line(name));
     return text.empty() ? text : line("The order also has:") + text;
   }
 

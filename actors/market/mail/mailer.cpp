@@ -7,7 +7,6 @@
 
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/core/answers.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/core/leader_calls.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/mail/mail_layout.hpp"
@@ -165,14 +164,11 @@ Mailer::Step Mailer::record(MailId id, Mail::Command result) {
   co_return std::unexpected{recorded.error()};
 }
 
-// An empty outbox fills only by a commit, or when this node takes over a shard. Below cluster
-// version 14 the sender does not see every commit.
+// An empty outbox fills only by a commit, or when this node takes over a shard.
 Mailer::Step Mailer::await_mail() {
   awaits_mail_ = true;
-  while (!has_new_mail_ && !is_stopping_ && shards_.update(mailer_steady_ms()) == read_shards_) {
+  while (!has_new_mail_ && !is_stopping_ && shards_.update(mailer_steady_ms()) == read_shards_)
     co_await sleep(outbox_poll_ms);
-    if (!all_nodes_read_release_0_5()) break;
-  }
   awaits_mail_ = false;
   co_return {};
 }
@@ -245,8 +241,7 @@ void Mailer::count(const MailRow& mail, const Mail::Command& result) {
 Task<Mail::Command> Mailer::try_sending(MailRow mail) {
   MailRequest& request = mail.state.request;
   const TimeMs now = call_.market.now();
-  // Below cluster version 13, failed mail cannot be listed and resent, so it keeps waiting.
-  if ((now - mail.state.queued_at >= Mail::lifetime_ms && all_nodes_read_release_0_4()) ||
+  if (now - mail.state.queued_at >= Mail::lifetime_ms ||
       (request.until != 0 && now >= request.until))
     co_return failed(MailOutcome::expired, mail.state.error);
   const std::optional<OrderId> order = mail.state.order.as_optional();

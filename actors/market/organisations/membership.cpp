@@ -3,9 +3,9 @@
 #include <utility>
 
 #include "actors/market/accounts/account_service.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/organisations/founding.hpp"
+#include "base/byte_order_mark.hpp"
 #include "base/hex.hpp"
 
 namespace usher {
@@ -19,7 +19,7 @@ constexpr std::size_t signature_digits = 16;
 constexpr std::size_t signed_size = key_prefix.size() + seller_digits + secret_digits;
 
 std::string with_signature(std::string_view key, const std::string& text) {
-  return text + to_hex(hmac_of(key_for_signing(key), text)).substr(0, signature_digits);
+  return text + to_hex(hmac_of(without_bom(key), text)).substr(0, signature_digits);
 }
 
 using Record = std::shared_ptr<const Organisation::State>;
@@ -106,8 +106,7 @@ std::unexpected<Refusal> not_the_venue() {
 }
 
 Task<> require_approval(Invocation call, UserId seller, std::string organizer) {
-  // Nobody can be approved until the whole cluster knows organisations.
-  if (!call.market.rules.sellers_need_approval || !all_nodes_read_release_0_4()) co_return {};
+  if (!call.market.rules.sellers_need_approval) co_return {};
   const auto record = co_await membership::record_of(call, std::move(seller));
   if (call.market.rules.is_venue) {
     if (record && record->standing.is_approved) co_return {};

@@ -4,7 +4,6 @@
 #include <vector>
 
 #include "actors/market/accounts/audit_log.hpp"
-#include "actors/market/core/codec.hpp"
 #include "actors/market/organisations/founding.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 
@@ -12,7 +11,6 @@ namespace usher {
 
 Task<> log_action(Invocation call, MemberAction action, std::string target,
                   std::optional<OnceKey> key) {
-  if (!all_nodes_read_release_0_5()) co_return {};
   const Slot slot = OrganisationId::parse(action.seller.text).value().slot();
   const MadeOnce once{std::move(key), call.deadline()};
   const auto claimed =
@@ -25,7 +23,6 @@ Task<> log_action(Invocation call, MemberAction action, std::string target,
 }
 
 Task<> notify_owners(Invocation call, OwnerNotice notice) {
-  if (!all_nodes_read_release_0_5()) co_return {};
   const auto record = co_await attempt(read_organisation(call, notice.seller));
   if (!record && !is(record.error(), Rejection::not_found))
     co_return std::unexpected{record.error()};
@@ -45,7 +42,6 @@ Task<> notify_owners(Invocation call, OwnerNotice notice) {
 }
 
 Task<> distrust_member(Invocation call, UserId user, bool has_changed_hands) {
-  if (!all_nodes_read_release_0_5()) co_return {};
   const auto all = co_await organisations_of(call, user);
   const Organisation::Command distrust = Organisation::Distrust{user, has_changed_hands};
   for (const OrganisationRow& row : all)

@@ -1,5 +1,4 @@
-// How an organisation's owners learn what is done in its name. Below cluster version 14 these
-// calls do nothing.
+// How an organisation's owners learn what is done in its name.
 #pragma once
 
 #include <optional>

@@ -8,19 +8,12 @@
 namespace usher {
 
 void MailBatch::add(MailRequest request, std::string address) {
-  if (!all_nodes_read_customer_records()) return;
-  if (!all_nodes_read_release_0_5()) {
-    if (request.kind >= MailKind::second_factor_set) return;
-    request.is_repeat.reset();
-  } else if (comes_in_bulk(request.kind)) {
-    request.is_bulk = true;
-  }
+  if (comes_in_bulk(request.kind)) request.is_bulk = true;
   // The id only has to be unique within its slot and second. It is never computed again.
   const std::string origin =
       ByteWriter{}.text(context_.stream).u64(context_.version).u64(out_.births.size()).take();
   const auto id = MailId::mint(context_.now, context_.slot, std::hash<std::string>{}(origin));
-  const Mail::Queue queue{std::move(request), std::move(address),
-                          all_nodes_read_release_0_4() ? order_ : std::nullopt};
+  const Mail::Queue queue{std::move(request), std::move(address), order_};
   const auto decided = Mail::decide(nullptr, queue, context_.now);
   Mail::State mail;
   std::vector<decltype(encode(decided->events.front()))> records;

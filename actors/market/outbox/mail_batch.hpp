@@ -15,7 +15,7 @@ class MailBatch {
   MailBatch(const AttachContext& context, Derived& out, std::optional<OrderId> order = {})
       : context_(context), out_(out), order_(order) {}
 
-  // Does nothing until every node of the cluster can read mail records. See Mail::Queue.
+  // See Mail::Queue.
   void add(MailRequest request, std::string address = {});
 
  private:

@@ -9,7 +9,6 @@
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/outbox/mail_hosting.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
@@ -41,7 +40,7 @@ struct OutboxLane {
   }
 };
 
-// The same for the lanes that a node of release 0.4.0 does not have.
+// The same for the other two lanes. Both queries are part of the peer protocol.
 struct LaterLane {
   static constexpr QueryId id = QueryNumber::later_outbox_lane;
   using Item = MailRow;
@@ -175,24 +174,15 @@ Task<Seen<Mail>> MailOutbox::ask(MailId id, Mail::Command command, AskOptions op
   // A shop without mail keeps none, so the answer has no state.
   if (std::holds_alternative<Mail::Queue>(command) && !queries_.runtime().options.attaches)
     return answered<Seen<Mail>>(Seen<Mail>{});
-  // Until all nodes can list a failure, it is only logged.
-  if (auto* finish = std::get_if<Mail::Finish>(&command); finish && !all_nodes_read_release_0_4())
-    finish->error.reset();
-  if (!all_nodes_read_customer_records() || !all_nodes_read(command))
-    return answered<Seen<Mail>>(awaits_upgrade());
   return ask_aggregate<Mail>(queries_.door(), id, std::move(command), options);
 }
 
 Task<Page<MailRow>> MailOutbox::next(std::size_t limit, ShardSet shards) const {
-  if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
   using outbox_query::OutboxLane, outbox_query::LaterLane, outbox_query::read_lane;
   auto page = co_await read_lane(queries_, OutboxLane{true, limit}, shards);
   auto ordinary = co_await read_lane(queries_, OutboxLane{false, limit}, shards);
-  Page<MailRow> links, bulk;
-  if (all_nodes_read_release_0_5()) {
-    links = co_await read_lane(queries_, LaterLane{false, limit}, shards);
-    bulk = co_await read_lane(queries_, LaterLane{true, limit}, shards);
-  }
+  auto links = co_await read_lane(queries_, LaterLane{false, limit}, shards);
+  auto bulk = co_await read_lane(queries_, LaterLane{true, limit}, shards);
   for (std::size_t i = 0; i < limit; ++i)
     for (Page<MailRow>* lane : {&ordinary, &links})
       if (i < lane->rows.size()) page.rows.push_back(std::move(lane->rows[i]));
@@ -201,24 +191,20 @@ Task<Page<MailRow>> MailOutbox::next(std::size_t limit, ShardSet shards) const {
 }
 
 Task<Page<MailRow>> MailOutbox::failed(PageRequest page) const {
-  if (!all_nodes_read_release_0_4()) return answered<Page<MailRow>>(Page<MailRow>{});
   return read_list(queries_, queries_.runtime(), outbox_query::FailedMail{std::move(page)});
 }
 
 Task<Page<MailRow>> MailOutbox::mail_of(OrderId order, PageRequest page) const {
-  if (!all_nodes_read_release_0_4()) return answered<Page<MailRow>>(Page<MailRow>{});
   return read_list(queries_, queries_.runtime(), outbox_query::OrderMail{order, std::move(page)});
 }
 
 Task<bool> MailOutbox::has_tickets_for(UserId user) const {
-  if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
   const outbox_query::TicketMail query{std::move(user)};
   const auto page = co_await read_list(queries_, queries_.runtime(), query);
   co_return !page.rows.empty();
 }
 
 Task<std::uint64_t> MailOutbox::size(ShardSet shards) const {
-  if (!all_nodes_read_customer_records()) co_return failed_with(Failure::unavailable);
   const auto sizes =
       co_await read_list(queries_, queries_.runtime(), outbox_query::OutboxSizes{}, shards);
   co_return std::accumulate(sizes.rows.begin(), sizes.rows.end(), std::uint64_t{0});

@@ -1,6 +1,5 @@
-// The mail that waits to be sent. Calls fail as unavailable until every node can read mail records.
-// next() and size() leave out the shards that are down, and read only `shards` unless that is
-// empty.
+// The mail that waits to be sent. next() and size() leave out the shards that are down, and read
+// only `shards` unless that is empty.
 #pragma once
 
 #include <cstdint>
@@ -26,7 +25,7 @@ class MailOutbox {
   // Up to `limit` of each lane, by due time: the urgent mail, then ordinary mail and sign-in links
   // in turn, and then the bulk.
   Task<Page<MailRow>> next(std::size_t limit, ShardSet shards = {}) const;
-  // What was refused or has expired, newest first. Empty below cluster version 13.
+  // What was refused or has expired, newest first.
   Task<Page<MailRow>> failed(PageRequest page) const;
   // Also what was sent, newest first. Releases up to 0.3.0 listed no mail under its order.
   Task<Page<MailRow>> mail_of(OrderId order, PageRequest page) const;

@@ -58,7 +58,7 @@ struct Account {
     block,
     unblock,
     close,
-    change_address,  // needs cluster version 13
+    change_address,
   };
 
   // The sender has seen `place` accounts in the address's slot, and none had the address. Each

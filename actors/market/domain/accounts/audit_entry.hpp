@@ -24,7 +24,7 @@ enum class AuditAction : std::uint8_t {
   unblock,
   take_down,
   cancel_show,
-  take_down_show,  // this and the rest need cluster version 13
+  take_down_show,
   end_hold,
   pay_debt,
   release_payout,
@@ -39,7 +39,7 @@ enum class AuditAction : std::uint8_t {
   erase_contact,
   search_orders,
   change_identity,
-  remove_second_factor,  // this and the rest need cluster version 14
+  remove_second_factor,
   give_back_organisation,
   by_member,  // see MemberAction
   add_operator,

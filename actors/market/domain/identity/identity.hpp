@@ -20,8 +20,8 @@ enum class ShopPart : std::uint8_t { logo = 1, imprint, terms, privacy, hall };
 constexpr ShopPart last_of(ShopPart) { return ShopPart::hall; }
 [[nodiscard]] std::string_view name_of(ShopPart part);
 
-// A logo, a legal page, or from cluster version 14 a seller's saved hall. Its id is a hash of its
-// bytes and it never changes, so an order can name the terms that its buyer accepted.
+// A logo, a legal page or a seller's saved hall. Its id is a hash of its bytes and it never
+// changes, so an order can name the terms that its buyer accepted.
 struct ShopFile {
   using Key = ShopFileId;
 

@@ -33,21 +33,20 @@ enum class MailKind : std::uint8_t {
   waiting_list_offer,  // id of the order that holds the tickets, title, quantity, until
   transfer_received,   // with the PDF: ticket id, title
   transfer_sent,       // ticket id, title
-  // The rest need cluster version 13.
-  show_changed,       // to a holder, with the PDF: order id, title
-  hold_ended,         // to the buyer: order id, title, quantity, by_operator
-  ticket_voided,      // to a holder who got it by transfer: ticket id, title
-  resale_ended,       // to the reseller: ticket id, title
-  resale_undone,      // to the reseller, with the PDF: ticket id, title
-  dispute_opened,     // to the payee: order id, title, amount, answer_by, is_inquiry, is_appeal
-  dispute_lost,       // to the payee: order id, title, amount, is_appeal
-  payment_returned,   // to the buyer of an order that a restore has lost: order id, title, amount
-  voided,             // to the buyer, without a refund: order id, title, quantity
-  refund_returned,    // by the bank; to the buyer: order id, title, amount, is_not_owed
-  payout_reversed,    // to the payee: amount, and order id and title, or the transfer as title
-  ticket_reinstated,  // to the holder, with the PDF: ticket id, title
-  invitation,         // `to` is the organisation: invitation id, title (its name), until
-  seats_moved,        // to the holder, with the PDF: order id, title
+  show_changed,        // to a holder, with the PDF: order id, title
+  hold_ended,          // to the buyer: order id, title, quantity, by_operator
+  ticket_voided,       // to a holder who got it by transfer: ticket id, title
+  resale_ended,        // to the reseller: ticket id, title
+  resale_undone,       // to the reseller, with the PDF: ticket id, title
+  dispute_opened,      // to the payee: order id, title, amount, answer_by, is_inquiry, is_appeal
+  dispute_lost,        // to the payee: order id, title, amount, is_appeal
+  payment_returned,    // to the buyer of an order that a restore has lost: order id, title, amount
+  voided,              // to the buyer, without a refund: order id, title, quantity
+  refund_returned,     // by the bank; to the buyer: order id, title, amount, is_not_owed
+  payout_reversed,     // to the payee: amount, and order id and title, or the transfer as title
+  ticket_reinstated,   // to the holder, with the PDF: ticket id, title
+  invitation,          // `to` is the organisation: invitation id, title (its name), until
+  seats_moved,         // to the holder, with the PDF: order id, title
   message,  // to a holder, from the seller: order id, title, quantity (the message's number)
   resale_cancelled,  // to the reseller: show id, title, amount
   sale_lost,         // to the payee of an order that a restore has lost: order id, title, amount
@@ -66,7 +65,6 @@ enum class MailKind : std::uint8_t {
   proceeds_withheld,    // to the reseller: order id, title, amount (the total, which may be 0)
   tickets_restated,     // after a restore, to a holder, with the PDF: order id, title
   resale_restated,      // after a restore, to the reseller: order id, title
-  // The rest need cluster version 14.
   second_factor_set,
   second_factor_removed,
   organisation_notice,  // to an owner: title (its name), notice
@@ -172,7 +170,7 @@ struct MailRequest {
   TimeMs until = 0;                   // when its link or offer expires; 0: never
   AddedField<bool> by_operator = {};  // true or empty
   AddedField<TimeMs> answer_by = {};
-  AddedField<bool> is_late = {};      // true or empty: its cause is older than cluster version 13
+  AddedField<bool> is_late = {};      // true or empty: its cause predates release 0.4.0
   AddedField<bool> is_inquiry = {};   // true or empty
   AddedField<bool> is_appeal = {};    // true or empty
   AddedField<bool> is_not_owed = {};  // true or empty: the shop does not repeat the refund

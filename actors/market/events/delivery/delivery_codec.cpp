@@ -40,18 +40,12 @@ static void get(ByteReader& in, std::shared_ptr<const Record>& record) {
   record = std::move(read);
 }
 
-static FirstMembers<Delivery::Next, 4> lowered(const Delivery::Next& next) { return {next}; }
 template <>
 struct Earlier<Delivery::Next>
-    : EarlierForms<FirstMembers<Delivery::Next, 3>, FirstMembers<Delivery::Next, 4>> {
-  static constexpr std::uint16_t since = 12;
-};
+    : EarlierForms<FirstMembers<Delivery::Next, 3>, FirstMembers<Delivery::Next, 4>> {};
 
-static FirstMembers<Delivery::State, 4> lowered(const Delivery::State& state) { return {state}; }
 template <>
-struct Earlier<Delivery::State> : EarlierForms<FirstMembers<Delivery::State, 4>> {
-  static constexpr std::uint16_t since = 12;
-};
+struct Earlier<Delivery::State> : EarlierForms<FirstMembers<Delivery::State, 4>> {};
 
 USHER_STATE_CODEC(Delivery)
 USHER_COMMAND_CODEC(Delivery)

@@ -81,6 +81,9 @@ const WebhookOptions& SubscriptionDoor::webhooks() const {
 
 Task<Seen<Subscription>> SubscriptionDoor::ask(SubscriptionId id, Subscription::Command command,
                                                AskOptions options) {
+  // During a rolling upgrade a webhook is stored without its creator, instead of being refused.
+  if (auto* put = std::get_if<Subscription::Put>(&command); put && !all_nodes_read_release_0_6())
+    put->definition.put_by.reset();
   return ask_aggregate<Subscription>(door_, std::move(id), std::move(command), options);
 }
 Task<Seen<Delivery>> SubscriptionDoor::ask(SubscriptionId id, Delivery::Command command,

@@ -13,7 +13,7 @@
 namespace usher {
 
 // Attempts; each webhook has a few of them.
-static constexpr std::size_t waiting_max = 10'000;
+static constexpr std::size_t waiting_attempts_max = 10'000;
 
 Webhooks::Webhooks(caf::actor_system& system, const Runtime& runtime, WebhookOptions options,
                    std::function<std::string(const LoggedEvent&)> body_of)
@@ -24,7 +24,7 @@ Webhooks::Webhooks(caf::actor_system& system, const Runtime& runtime, WebhookOpt
       {.name = "webhook workers", .workers = workers, .queue_max = workers}, nullptr, runtime.log);
   line_ = spawn_fair_line(system, workers_,
                           {.name = "the webhook queue",
-                           .limits = {workers, waiting_max, 0},
+                           .limits = {workers, waiting_attempts_max, 0},
                            .simulated = runtime.options.simulated},
                           {nullptr, &runtime.gauges.failures, &runtime.gauges.actor_failed},
                           runtime.log);

@@ -30,18 +30,8 @@ static Position lifted(PositionV1 old) {
     position.unsettled.push_back({each.shard, each.place, each.delivery, each.stage});
   return position;
 }
-static PositionV1 lowered(const Position& position) {
-  PositionV1 old{position.generation,      position.incarnation, position.is_hushed,
-                 position.longest_wait_ms, position.marks,       {},
-                 position.oldest_at};
-  for (const Unsettled& each : position.unsettled)
-    old.unsettled.push_back({each.shard, each.place, each.delivery, each.stage});
-  return old;
-}
 template <>
-struct Earlier<Position> : EarlierForms<PositionV1> {
-  static constexpr std::uint16_t since = 9;
-};
+struct Earlier<Position> : EarlierForms<PositionV1> {};
 
 std::string encode(const Position& position) { return encode_state_fields(position); }
 

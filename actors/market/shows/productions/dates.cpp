@@ -4,7 +4,6 @@
 #include <limits>
 #include <utility>
 
-#include "actors/market/core/codec.hpp"
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/allocation/replanning.hpp"
@@ -135,10 +134,9 @@ std::vector<Production::Date> dates_at(const std::vector<TimeMs>& starts,
 }
 
 Task<Seen<Production>> change_production(Invocation call, ProductionId id,
-                                         Production::Command command,
-                                         std::optional<Version> if_version) {
-  const AskOptions options{call.deadline(), if_version};
-  const auto changed = co_await call.market.productions.ask(id, std::move(command), options);
+                                         Production::Command command) {
+  const auto changed =
+      co_await call.market.productions.ask(id, std::move(command), call.ask_options());
   const production_dates::Run run{id, changed};
   co_return co_await production_dates::update_until(call, run, call.deadline());
 }
@@ -146,8 +144,6 @@ Task<Seen<Production>> change_production(Invocation call, ProductionId id,
 Task<Seen<Production>> edit_production(Invocation call, ProductionId id,
                                        const Seen<Production>& read, Show::Edit edit) {
   Production::Change change{std::move(edit)};
-  if (!all_nodes_read_release_0_5())
-    return change_production(std::move(call), id, std::move(change), read.version);
   change.if_revision = read.state->revision;
   return change_production(std::move(call), id, std::move(change));
 }

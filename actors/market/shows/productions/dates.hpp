@@ -2,7 +2,6 @@
 // runs for one production may overlap.
 #pragma once
 
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,8 +19,7 @@ namespace usher {
 // Succeeds once the change is stored. It then updates dates for the time of one step, and the
 // reminder does the rest.
 Task<Seen<Production>> change_production(Invocation call, ProductionId id,
-                                         Production::Command command,
-                                         std::optional<Version> if_version = {});
+                                         Production::Command command);
 // The same for an edit that was merged into `read`. It is rejected as stale_version if the model
 // has changed since then.
 Task<Seen<Production>> edit_production(Invocation call, ProductionId id,
