@@ -116,10 +116,11 @@ TEST_CASE("nodes that start one after another lose no time") {
   }
 }
 
-TEST_CASE("a node of release 0.4.0, which announces single calls, is left an equal share") {
+TEST_CASE("a node that reports an unlimited demand is left an equal share") {
   const auto calls_made = [](bool has_heard) {
     GatewayPacer pacer{{10, 0}};
-    if (has_heard) CHECK(pacer.hear(std::string{"\xffgateway call"} + "\x02\x01\x01", begin));
+    const std::string demands(2 * (1 + gateway_endpoint_count), '\xff');
+    if (has_heard) CHECK(pacer.hear("\xffgateway demand\x02" + demands, begin));
     int calls = 0;
     for (auto now = begin; now < begin + milliseconds{1'400}; now += milliseconds{2})
       if (pacer.ready_at(confirm) <= now) {

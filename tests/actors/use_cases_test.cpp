@@ -1,17 +1,16 @@
 // The shop's rules hold for any caller of its use cases, without the routes.
 #include <doctest/doctest.h>
 
-#include "actors/market/accounts/registration.hpp"
 #include "actors/market/admission/resale.hpp"
 #include "actors/market/customers/closing.hpp"
+#include "actors/market/migration/missed_edits.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/payment_service.hpp"
-#include "actors/market/shows/missed_edits.hpp"
+#include "actors/market/shows/show_hosting.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
-#include "tests/support/before_upgrade.hpp"
 #include "tests/support/test_node.hpp"
 
 namespace use_cases_test {
@@ -63,6 +62,22 @@ struct Theatre {
     return run(pay_once(as(buyer), wanted, std::nullopt)).transform([](const PaymentResult& paid) {
       return paid.order;
     });
+  }
+  // Stores a payment as releases up to 0.3.0 did, and waits until the tickets are sold.
+  Order::State pay_without_books(const UserId& buyer, OrderId id) {
+    REQUIRE(node.ask(id, Order::StartPayment{market.ids.new_payment_id(id.slot()),
+                                             buyer,
+                                             "tok_visa",
+                                             {PaymentMode::sandbox, /*uses_intent=*/true}}));
+    REQUIRE(
+        eventually([&] { return node.get(id).value().state->status == Order::Status::complete; }));
+    const Order::State paid = *node.get(id).value().state;
+    for (const LineItem& item : paid.items())
+      REQUIRE(eventually([&] {
+        const auto ticket = node.get(item.ticket).value().state;
+        return ticket->sale() && ticket->sale()->order == id;
+      }));
+    return paid;
   }
 };
 
@@ -121,31 +136,28 @@ TEST_CASE_FIXTURE(Theatre, "a ticket can be offered again until its show begins"
 
 TEST_CASE_FIXTURE(Theatre,
                   "an order that is opened through a resale clears its other tickets too") {
-  std::optional<BeforeUpgrade> older{std::in_place};
   const ShowId show = publish();
   const auto place = [&](const UserId& buyer, const OrderRequest& wanted) {
     return run(place_order(as(buyer), {wanted, hour_ms, {{}, as(buyer).deadline()}})).value().id;
   };
   const OrderId pair = place(bob, {show, {{"Stalls", 2}}});
-  const auto paid = pay(bob, pair).value().state;
-  const TicketId resold = paid->items().at(0).ticket, kept = paid->items().at(1).ticket;
+  const Order::State paid = pay_without_books(bob, pair);
+  const TicketId resold = paid.items().at(0).ticket, kept = paid.items().at(1).ticket;
   const Pass pass = run(market.admission.pass_of(resold, bob, as(bob).deadline())).value();
   REQUIRE(node.ask(resold, run(resale_offer(as(bob), pass, Money{1'000}, false)).value()));
   const OrderId resale = place(eve, {{}, {{"", 1, true, resold}}});
-  REQUIRE(pay(eve, resale));
+  pay_without_books(eve, resale);
   REQUIRE(
       eventually([&] { return node.get(pair).value().state->amounts().refunded == Money{1'000}; }));
   const DisputesReport disputes{{{"dp_1", Dispute::Status::open, Money{1'000}}}};
-  REQUIRE(node.ask(pair, Order::Observe{paid->captured_payment()->id,
-                                        GatewayEndpoint::list_disputes, disputes}));
+  REQUIRE(node.ask(
+      pair, Order::Observe{paid.captured_payment()->id, GatewayEndpoint::list_disputes, disputes}));
 
-  older.reset();
   REQUIRE(run(clear_order(market, show, resale, as(eve).deadline())));
   CHECK(eventually([&] { return node.get(kept).value().state->restriction.has_value(); }));
 }
 
-TEST_CASE_FIXTURE(Theatre,
-                  "each edit by a node that has not heard of the upgrade is caught up once") {
+TEST_CASE_FIXTURE(Theatre, "each stored edit without a follow-up is caught up once") {
   std::vector<ShowId> shows(20);  // more than a page
   for (ShowId& show : shows) REQUIRE(order(bob, show = publish()));
   const auto read = [&](ShowId show) {
@@ -154,10 +166,10 @@ TEST_CASE_FIXTURE(Theatre,
   for (const char* title : {"Macbeth", "Othello"}) {
     const Version before = read(shows.front()).version;
     for (const ShowId& show : shows) {
-      const BeforeUpgrade lagging;
       Show::Edit edit{ada, read(show).details, read(show).categories};
       edit.details.title = title;
-      change(show, edit);
+      // ShowService::ask would request the follow-up.
+      REQUIRE(run(market.ask<Show>(show, edit, as(ada).ask_options())));
     }
     for (int pass = 0; pass < 2; ++pass) REQUIRE(run(catch_up_shows(as(ada))));
     for (const ShowId& show : shows) {
@@ -202,61 +214,6 @@ TEST_CASE("what a request lists after its account has closed is stopped, also af
   TestNode node{{}, disk, clock};
   REQUIRE(eventually([&] { return !node.get(name).value().state->closing; }));
   CHECK(node.get(late).value().state->is_suspended);
-}
-
-TEST_CASE_FIXTURE(Theatre, "sign-ups on both sides of an upgrade give an address one account") {
-  const Email name{"ada@example.com"};
-  const auto sign_up = [&] {
-    const UserId user{market.ids.new_order_id(slot_of_text(name.text)).hex()};
-    return Account::SignUp{user, name.text, "hash"};
-  };
-  const Account::SignUp by_id = sign_up(), by_address = sign_up();
-  SUBCASE("a node that has not heard of the upgrade comes second") {
-    REQUIRE(run(open_account(as(ada), name, by_id)));
-    {
-      const BeforeUpgrade lagging;
-      CHECK_FALSE(run(open_account(as(ada), name, by_address)));
-    }
-    CHECK(run(find_account(as(ada), name)).value().state.user == by_id.user);
-  }
-  SUBCASE("its write lands after the other has looked") {
-    // The journal takes it while the other sign-up reads the slot.
-    struct Interrupted final : AccountService {
-      explicit Interrupted(AccountService& real) : inner(real) {}
-      Task<Seen<Account>> ask(AccountKey id, Account::Command command,
-                              AskOptions options) override {
-        return inner.ask(id, command, options);
-      }
-      Task<Seen<Account>> get(AccountKey id, TimeMs deadline) override {
-        return inner.get(id, deadline);
-      }
-      Task<Seen<Account>> get_recent(AccountKey, DurationMs, TimeMs) override {
-        return from_callback<Seen<Account>>([](const auto&) {});
-      }
-      Task<AccountRow> account_of(UserId) override {
-        return from_callback<AccountRow>([](const auto&) {});
-      }
-      Task<AddressHolder> holder_of(Email address) override {
-        co_await attempt(inner.ask(address, other, other_options));
-        co_return co_await inner.holder_of(address);
-      }
-      AccountService& inner;
-      Account::SignUp other;
-      AskOptions other_options;
-    } accounts{market.accounts};
-    accounts.other = by_address;
-    accounts.other_options = as(ada).ask_options();
-    Market& m = market;
-    Market racing{m.ids,           m.request_keys, m.outbox,   accounts,        m.passwords,
-                  m.audit,         m.tickets,      m.shows,    m.allocation,    m.rooms,
-                  m.orders,        m.payments,     m.declines, m.admission,     m.feed,
-                  m.subscriptions, m.holds,        m.ledger,   m.organisations, m.productions,
-                  m.vouchers,      m.invoices,     m.audience, m.identity,      m.leaders,
-                  m.mail_limits,   m.venues,       m.rules};
-    CHECK_FALSE(run(open_account({racing, ada, patience_ms}, name, by_id)));
-    CHECK(run(market.accounts.account_of(by_id.user))->state.closed);
-    CHECK(run(find_account(as(ada), name)).value().state.user == by_address.user);
-  }
 }
 
 }  // namespace use_cases_test

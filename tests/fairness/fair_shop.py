@@ -159,5 +159,5 @@ class FairCluster(FairShop):
         cls.nodes = cls.enterClassContext(
             serve_cluster([cls.program] * 3, cls.settings, *cls.arguments))
         cls.node = cls.nodes[0]
-        eventually("cluster version 14", lambda: cls.node.call(
+        eventually("the cluster to serve", lambda: cls.node.call(
             "POST", "/api/users/link", {"email": "first@example.com"}).status == 202)

@@ -6,7 +6,6 @@
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "tests/persistence/stores.hpp"
-#include "tests/support/before_upgrade.hpp"
 #include "tests/support/golden.hpp"
 #include "tests/support/source_folder.hpp"
 
@@ -212,18 +211,6 @@ TEST_CASE_FIXTURE(Shop,
   CHECK_FALSE(stores("zora"));
   start();
   CHECK(found("kim") == 1);
-}
-
-TEST_CASE_FIXTURE(Shop, "names get no checkpoint while a node can go back to release 0.4.0") {
-  sell(1);
-  const testing::BeforeUpgrade before{13};
-  CHECK(found("kim") == 1);
-  save(Saving::changed);
-  CHECK(fs::exists(books));
-  CHECK_FALSE(stores("kim"));
-  cluster_version = 14;
-  save(Saving::changed);
-  CHECK(stores("kim"));
 }
 
 TEST_CASE_FIXTURE(Shop, "an intact checkpoint with wrong totals is found") {

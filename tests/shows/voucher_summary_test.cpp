@@ -5,7 +5,6 @@
 #include "actors/runtime/entities/audit.hpp"
 #include "actors/runtime/entities/copied.hpp"
 #include "tests/persistence/stores.hpp"
-#include "tests/support/before_upgrade.hpp"
 #include "tests/support/counting_store.hpp"
 
 namespace voucher_summary_test {
@@ -103,14 +102,6 @@ TEST_CASE_FIXTURE(Code, "a snapshot transfer continues from a summary") {
   REQUIRE(derived.puts.size() == 1);  // the reminder stays
   CHECK(derived.puts[0].value ==
         ahead.store.get(Family::snapshots, derived.puts[0].key, Reach::disk).value());
-}
-
-TEST_CASE_FIXTURE(Code, "no summary is written while release 0.4.0 may read it") {
-  while (state.reserved() < 20) reserve();
-  const testing::BeforeUpgrade before{13};
-  CHECK_FALSE(audit_stream(kinds, *journal, 0, stream));  // as after an offline rebuild
-  CHECK(encode_state(recovered()).front() == 1);
-  CHECK(decode_state<Voucher>(encode_state(state)) == state);
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// While it lives, the process behaves like a node of a cluster that is still at an older version.
+// While it lives, the process behaves like a node of a cluster that still has the previous release.
 #pragma once
 
 #include "actors/runtime/codec/versioned.hpp"
@@ -6,7 +6,7 @@
 namespace usher::testing {
 
 struct BeforeUpgrade {
-  explicit BeforeUpgrade(std::uint16_t older = 12) : version(cluster_version.exchange(older)) {}
+  explicit BeforeUpgrade(std::uint16_t older = 14) : version(cluster_version.exchange(older)) {}
   BeforeUpgrade(const BeforeUpgrade&) = delete;
   BeforeUpgrade& operator=(const BeforeUpgrade&) = delete;
   ~BeforeUpgrade() {

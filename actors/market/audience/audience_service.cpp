@@ -12,7 +12,6 @@
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/seller_rows.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/position.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
@@ -25,8 +24,7 @@ struct AudienceService::Readers {
   RunningTotals& totals;
 };
 
-// A gift card is a second bit beside `is_refund`, so that other movements keep the bytes that
-// release 0.4.0 reads. No gift card exists while such a node is in the cluster.
+// A gift card is a second bit beside `is_refund`, in one field of flags.
 void put(ByteWriter& out, const CounterMovement& x) {
   const std::uint64_t flags = (x.is_refund ? 1U : 0U) | (x.is_gift_card ? 2U : 0U);
   PutEach{out}(x.at, x.member, x.tender, flags, x.is_test, x.tickets, x.amount);
@@ -255,18 +253,15 @@ AudienceService::AudienceService(RemoteQueries& queries, RunningTotals& totals)
 
 Task<Page<OrderRow>> AudienceService::find(UserId seller, std::string text,
                                            std::optional<ShowId> show) const {
-  if (!all_nodes_read_release_0_4()) return answered<Page<OrderRow>>(Page<OrderRow>{});
   return read_list(queries_, *readers_,
                    audience_query::FoundOrders{std::move(seller), std::move(text), show});
 }
 
 Task<Page<OrderRow>> AudienceService::guest_orders(std::string address) const {
-  if (!all_nodes_read_release_0_5()) return answered<Page<OrderRow>>(awaits_upgrade());
   return read_list(queries_, *readers_, audience_query::GuestOrders{std::move(address)});
 }
 
 Task<Page<OrderRow>> AudienceService::orders(OrderFilter filter, PageRequest page) const {
-  if (!all_nodes_read_release_0_5()) return answered<Page<OrderRow>>(awaits_upgrade());
   return read_list(queries_, *readers_,
                    audience_query::OrderTable{std::move(filter), std::move(page)});
 }
@@ -275,15 +270,12 @@ Task<Page<UserAddress>> AudienceService::addresses_of(std::vector<UserId> users)
   std::set<OrderId> ids;
   for (const UserId& user : users)
     if (const auto id = OrderId::parse(user.text)) ids.insert(*id);
-  if (ids.empty() || !all_nodes_read_release_0_4())
-    return answered<Page<UserAddress>>(Page<UserAddress>{});
+  if (ids.empty()) return answered<Page<UserAddress>>(Page<UserAddress>{});
   return read_list(queries_, *readers_, audience_query::Addresses{{ids.begin(), ids.end()}});
 }
 
 Task<Page<CounterMovement>> AudienceService::movements_in(SellerPeriod period,
                                                           PageRequest page) const {
-  if (!all_nodes_read_release_0_4())
-    return answered<Page<CounterMovement>>(Page<CounterMovement>{});
   return read_list(queries_, *readers_,
                    audience_query::Movements{std::move(period), std::move(page)});
 }

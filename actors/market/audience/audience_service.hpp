@@ -1,5 +1,4 @@
 // The lists behind a seller's search, export and cash report. Tasks behave as in market.hpp.
-// Below cluster version 13 they are empty.
 #pragma once
 
 #include <cstddef>
@@ -53,9 +52,9 @@ class AudienceService {
   // id. A number or an order's id also finds the seller's other sales.
   Task<Page<OrderRow>> find(UserId seller, std::string text, std::optional<ShowId> show) const;
   // The complete or waiting orders that guests have placed online with this normalised address,
-  // and that no account has. At most found_max. It needs cluster version 14.
+  // and that no account has. At most found_max.
   Task<Page<OrderRow>> guest_orders(std::string address) const;
-  // See order_table.hpp. It needs cluster version 14.
+  // See order_table.hpp.
   Task<Page<OrderRow>> orders(OrderFilter filter, PageRequest page) const;
   // Users without an open account are left out.
   Task<Page<UserAddress>> addresses_of(std::vector<UserId> users) const;

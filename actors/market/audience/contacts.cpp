@@ -33,7 +33,7 @@ Task<Seen<Order>> store(const Invocation& call, OrderId id, const Order::State& 
                         Contact contact) {
   if (!is_correction(order, contact.email)) {
     Order::SetContact set{std::move(contact)};
-    if (all_nodes_read_release_0_5()) set.may_reissue = true;
+    set.may_reissue = true;
     return call.market.orders.ask(id, Order::Command{std::move(set)}, call.ask_options());
   }
   const CodeId code{call.market.ids.new_payment_id(id.slot()).bytes()};
@@ -178,10 +178,8 @@ Task<Seen<Order>> resend_tickets(Invocation call, OrderId id, MailId mail) {
   MailRequest again{MailKind::confirmation, order.buyer,   id.hex(),
                     order.ticket.title,     order.total(), order.places()};
   if (order.gift_card) again.kind = MailKind::gift_card;
-  if (all_nodes_read_release_0_5()) {
-    again.is_repeat = true;
-    if (call.caller.user == order.buyer) again.is_bulk = true;
-  }
+  again.is_repeat = true;
+  if (call.caller.user == order.buyer) again.is_bulk = true;
   const Mail::Command queue = Mail::Queue{again, {}, id};
   co_await call.market.outbox.ask(mail, queue, call.ask_options());
   co_return read;

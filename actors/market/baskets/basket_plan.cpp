@@ -1,12 +1,12 @@
 #include "actors/market/baskets/basket_plan.hpp"
 
 #include <algorithm>
+#include <format>
 #include <set>
 #include <utility>
 
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
@@ -42,9 +42,7 @@ std::unexpected<Refusal> refused(const Phrase& why, Kind kind, std::uint64_t pos
                   field_of({.kind = kind, .order = {}, .amount = {}, .position = position}));
 }
 
-std::string order_field(std::uint64_t position) {
-  return "orders[" + std::to_string(position) + ']';
-}
+std::string order_field(std::uint64_t position) { return std::format("orders[{}]", position); }
 
 Task<Member> read_member(Invocation call, OrderId id, std::uint64_t position) {
   const auto order = co_await attempt(current_order(call, id));
@@ -83,7 +81,7 @@ Task<std::vector<Member>> with_other_nights(Invocation call, std::vector<Member>
     co_return at_field(
         rejected_as(Rejection::basket_refused,
                     phrase("A basket can have at most {0} shows", Basket::orders_max))
-            .value(),
+            .error(),
         "orders");
   const auto nights = co_await values_of(std::move(reads));
   members.insert(members.end(), nights.begin(), nights.end());
@@ -138,7 +136,7 @@ Task<BasketPlan> with_orders(Invocation call, std::vector<Member> members) {
     if (order.has_ended()) {
       const Refusal ended = rejected_as(order.captured_payment() ? Rejection::order_complete
                                                                  : Rejection::order_cancelled)
-                                .value();
+                                .error();
       const Refusal why = co_await explained(call, member.order, ended);
       co_return at_field(why, order_field(member.position));
     }
@@ -227,7 +225,7 @@ Answered<void> check_buyer(const Principal& caller, const NamedOrder& named,
 
 std::string field_of(const BasketPart& part) {
   if (part.kind != BasketPart::Kind::gift_card) return basket_plan::order_field(part.position);
-  return "giftCards[" + std::to_string(part.position) + ']';
+  return std::format("giftCards[{}]", part.position);
 }
 
 Task<Phrase> name_of_show(Invocation call, ShowId show, std::string title) {
@@ -262,7 +260,6 @@ BasketPlan empty_plan(const Invocation& call, const Order::State& order) {
 }
 
 Task<BasketPlan> with_tickets(Invocation call, BasketPlan plan, SurrenderedTickets tickets) {
-  if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
   co_await require_reconciled(call);
   const auto old = co_await current_order(call, tickets.order);
   const Allocator::Command trial = Allocator::Offer{{}, tickets, std::nullopt};
@@ -300,7 +297,6 @@ Task<BasketPlan> with_tickets(Invocation call, BasketPlan plan, SurrenderedTicke
 }
 
 Task<BasketPlan> plan_basket(Invocation call, BasketRequest request) {
-  if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
   auto members = co_await basket_plan::named_orders(call, request);
   // The first order's buyer gets the mail.
   if (request.counter)

@@ -4,7 +4,6 @@
 
 #include "actors/market/baskets/gift_card_code.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
@@ -16,7 +15,6 @@
 namespace usher {
 
 Task<OrderRow> order_gift_card(Invocation call, GiftCardOrder wanted) {
-  if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
   const auto venue = co_await call.market.venues.get(wanted.seller, call.deadline());
   const auto status = co_await status_of_seller(call, wanted.seller);
   if (!venue.sells_gift_cards || status != SellerStatus::active ||

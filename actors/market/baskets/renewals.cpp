@@ -132,7 +132,7 @@ Task<Renewals> reserve_renewals(Invocation call, SeasonDates dates, WantedRenewa
   if (!former || wanted.from == dates.season.id)
     co_return at_field(
         rejected_as(Rejection::invalid_season, phrase("Choose another of your seasons to renew"))
-            .value(),
+            .error(),
         "from");
   const auto next = co_await renewals::open_renewals(call, dates, wanted.pay_by);
   // A cancelled night has refunded all its tickets, and may lack renewals that were paid later.

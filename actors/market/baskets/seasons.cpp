@@ -1,6 +1,7 @@
 #include "actors/market/baskets/seasons.hpp"
 
 #include <algorithm>
+#include <format>
 #include <limits>
 #include <utility>
 
@@ -8,7 +9,6 @@
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/sealing.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/order_service.hpp"
@@ -51,7 +51,7 @@ Answered<void> check_night(const Show::State& show, const Show::State& first,
   for (std::size_t i = 0; i < season.prices.size(); ++i)
     if (!category_in(show, season.prices[i].category))
       return invalid(phrase("{0} has no category \"{1}\"", name, season.prices[i].category),
-                     "prices[" + std::to_string(i) + "].category");
+                     std::format("prices[{}].category", i));
   return {};
 }
 
@@ -220,7 +220,6 @@ std::vector<OrderId> night_ids(const Season& season, const OrderId& purchase) {
 }
 
 Task<Season> save_season(Invocation call, UserId seller, Season season) {
-  if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
   std::ranges::sort(season.shows);
   const auto shows = co_await attempt(seasons::shows_of(call, season, /*is_current=*/true));
   if (!shows && !is(shows.error(), Rejection::not_found)) co_return std::unexpected{shows.error()};
@@ -285,7 +284,6 @@ Task<SeasonSeats> free_in_season(Invocation call, SeasonDates dates) {
 // Rivals take their nights in the same order, so one of them gets all. After a failure the holds
 // stay for a repeat, and otherwise expire.
 Task<OrderRow> order_season(Invocation call, SeasonDates dates, SeasonOrder wanted) {
-  if (!all_nodes_read_release_0_5()) co_return awaits_upgrade();
   std::vector<WantedItem>& items = wanted.checkout.wanted.items;
   const Money total = co_await seasons::price_items(dates, items);
   SeasonNight night{dates.season.id, dates.season.name, total,
@@ -319,7 +317,7 @@ Task<OrderRow> order_season(Invocation call, SeasonDates dates, SeasonOrder want
     night.nights.resize(night.position + (is_placed ? 1 : 0));
     co_await attempt(seasons::drop_nights(call, night.nights));
     const Phrase name = seasons::night_name(*dates.shows[night.position].state);
-    if (is(refusal, Rejection::waiting_room)) refusal = season_has_waiting_room().value();
+    if (is(refusal, Rejection::waiting_room)) refusal = season_has_waiting_room().error();
     if (is(refusal, Rejection::account_required) && message_of(refusal).empty())
       set_message(
           refusal,

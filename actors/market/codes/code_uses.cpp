@@ -88,7 +88,7 @@ Task<FoundCode> find_code(Invocation call, ShowId show, std::string text) {
 Task<VoucherRow> create_code(Invocation call, Voucher::Create wanted) {
   VoucherId id = voucher_named(wanted.seller, wanted.text);
   auto created = co_await attempt(code_uses::tell(call, id, wanted));
-  if (!created && is(created.error(), Rejection::code_exists) && all_nodes_read_release_0_5()) {
+  if (!created && is(created.error(), Rejection::code_exists)) {
     const Voucher::AddSibling add{wanted.terms.scope()};
     co_await code_uses::tell(call, id, add);
     id = code_uses::sibling_of(id, add.scope);

@@ -13,8 +13,7 @@ static auto unlisted(As<Voucher::Remind> auto& x) { return std::tie(x.name); }
 constexpr std::size_t voucher_members_v1 = 6;
 
 static std::uint8_t put_schema(ByteWriter& out, const Voucher::State& state) {
-  const bool is_large = state.reservations.size() > Voucher::listed_max;
-  if (state.omitted > 0 || (is_large && all_nodes_read_release_0_5())) {
+  if (state.omitted > 0 || state.reservations.size() > Voucher::listed_max) {
     put(out, state.summary());
     return 2;
   }

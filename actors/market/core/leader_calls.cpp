@@ -23,7 +23,7 @@ const Runtime& LeaderCalls::runtime() const { return door_.runtime(); }
 
 bool LeaderCalls::is_remote(Slot slot) const {
   const Runtime& node = runtime();
-  if (!node.forwarding || !all_nodes_read_release_0_5()) return false;
+  if (!node.forwarding) return false;
   const ShardNumber shard = node.shards.shard_of(slot);
   return node.leaders[shard] != node.cluster.self && !node.is_down(shard);
 }

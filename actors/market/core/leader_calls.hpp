@@ -68,7 +68,7 @@ class LeaderCalls {
   }
 
   [[nodiscard]] const Runtime& runtime() const;
-  // False also while the slot's shard is down, and in a cluster that is not upgraded yet.
+  // False also while the slot's shard is down.
   [[nodiscard]] bool is_remote(Slot slot) const;
   // Gives the encoded result, or nullopt if this node has to run the call itself.
   Task<std::optional<std::string>> send(Invocation call, Request request);

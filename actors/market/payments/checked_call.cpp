@@ -1,8 +1,8 @@
 #include "actors/market/payments/checked_call.hpp"
 
+#include <format>
 #include <optional>
 
-#include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/decline.hpp"
 
 namespace usher {
@@ -51,8 +51,8 @@ GatewayReply reply_for_other_mode(const Order::GatewayCall& call) {
 }
 
 Anomaly wrong_amount(const std::string& what, Money reported, Money expected) {
-  return {what + " has the amount " + std::to_string(reported.minor) + " instead of " +
-          std::to_string(expected.minor) + " (minor units)"};
+  return {std::format("{} has the amount {} instead of {} (minor units)", what, reported.minor,
+                      expected.minor)};
 }
 
 std::optional<Anomaly> anomaly_in(const Order::GatewayCall& call, const IntentReport& intent) {
@@ -109,22 +109,6 @@ void mark_known_decisions(GatewayReply& reply, const Order::Payment& payment) {
   }
 }
 
-// An order could not be told of them.
-void drop_added_fields(GatewayReply& reply) {
-  auto* report = std::get_if<GatewayReport>(&reply);
-  if (auto* listed = std::get_if<RefundsReport>(report))
-    for (RefundReport& refund : listed->refunds) {
-      refund.purpose.reset();
-      refund.at.reset();
-      refund.failed_at.reset();
-    }
-  if (auto* listed = std::get_if<DisputesReport>(report))
-    for (Dispute& dispute : listed->disputes) {
-      dispute.answer_by.reset();
-      dispute.is_under_appeal.reset();
-    }
-}
-
 }  // namespace
 
 GatewayReply checked_call(PaymentGateway& gateway, const Order::GatewayCall& call,
@@ -132,7 +116,6 @@ GatewayReply checked_call(PaymentGateway& gateway, const Order::GatewayCall& cal
                           const std::function<void(const std::string&)>& log) {
   GatewayReply reply = validated_reply(gateway, call);
   mark_known_decisions(reply, call.payment);
-  if (!all_nodes_read_release_0_4()) drop_added_fields(reply);
   const auto note = [&](std::atomic<std::uint64_t>& counter, const std::string& what) {
     ++counter;
     if (log)

@@ -11,9 +11,6 @@ namespace {
 // Followed by the node in one byte, and by two bytes, the low one first, for the account's demand
 // and then for each endpoint's. A reader ignores the endpoints that it does not know.
 constexpr std::string_view demand_prefix = "\xffgateway demand";
-// Release 0.4.0 announces each call. Three bytes follow: the node, the endpoint's index and the
-// number of requests.
-constexpr std::string_view single_call_prefix = "\xffgateway call";
 
 constexpr std::uint16_t unlimited_demand = UINT16_MAX;
 // A node that wakes cannot measure its demand yet. This part of the rate serves a few payments.
@@ -160,9 +157,8 @@ void GatewayPacer::back_off(GatewayEndpoint endpoint, Instant now) {
 }
 
 bool GatewayPacer::hear(std::string_view message, Instant now) {
-  const bool is_single_call = message.starts_with(single_call_prefix);
-  if (!is_single_call && !message.starts_with(demand_prefix)) return false;
-  message.remove_prefix((is_single_call ? single_call_prefix : demand_prefix).size());
+  if (!message.starts_with(demand_prefix)) return false;
+  message.remove_prefix(demand_prefix.size());
   if (message.size() < 3) return false;
   const auto byte = [&](std::size_t at) { return static_cast<std::uint8_t>(message[at]); };
   const auto demand = [&](std::size_t position) {
@@ -170,12 +166,9 @@ bool GatewayPacer::hear(std::string_view message, Instant now) {
     return static_cast<std::uint16_t>(at + 1 < message.size() ? byte(at) | byte(at + 1) << 8 : 0);
   };
   Report report{now};
-  report.demands.fill(unlimited_demand);
-  if (!is_single_call) {
-    report.demands[account] = demand(0);
-    for (std::size_t limit = 0; limit < gateway_endpoint_count; ++limit)
-      report.demands[limit] = demand(limit + 1);
-  }
+  report.demands[account] = demand(0);
+  for (std::size_t limit = 0; limit < gateway_endpoint_count; ++limit)
+    report.demands[limit] = demand(limit + 1);
   const std::lock_guard lock{mutex_};
   if (byte(0) != node_) reports_[byte(0)] = report;
   make_up_for_start(now);

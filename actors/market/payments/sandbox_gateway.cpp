@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <format>
 #include <map>
 #include <mutex>
 #include <optional>
@@ -69,7 +70,7 @@ class PaymentFlags {
 class SandboxAdmin final : public GatewayAdmin {
  public:
   AdminResult<std::string> create_account(const NewSeller& seller) override {
-    return "acct_sandbox_" + std::to_string(slot_of_text(seller.user.text));
+    return std::format("acct_sandbox_{}", slot_of_text(seller.user.text));
   }
   AdminResult<bool> is_account_ready(const std::string&) override { return true; }
   AdminResult<std::string> onboarding_link(const std::string&,

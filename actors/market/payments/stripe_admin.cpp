@@ -135,7 +135,7 @@ class StripeAdmin final : public GatewayAdmin {
       if (!converted->empty()) reply = post(*converted, "-converted");
     }
     if (!reply.succeeded()) {
-      AdminFailure failure = payout_failure(reply, step).value();
+      AdminFailure failure = payout_failure(reply, step).error();
       if (is_short_of_funds(reply))
         failure.why = "The shop's available balance at Stripe is too low for the transfer.";
       return AdminError{std::move(failure)};
@@ -269,7 +269,7 @@ class StripeAdmin final : public GatewayAdmin {
 
   // The payee can read the reason of a refusal, so only the log has Stripe's own message.
   AdminError payout_failure(const Exchange& reply, const PayoutStep& step) {
-    AdminFailure failure = failure_of(reply).value();
+    AdminFailure failure = failure_of(reply).error();
     log::warn("a transfer or its reversal failed",
               {{"payout", step.id.hex()}, {"why", failure.why}});
     if (failure.kind == AdminFailure::Kind::rejected)

@@ -1,6 +1,7 @@
 #include "actors/market/payments/stripe_calls.hpp"
 
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "actors/market/domain/sales/decline.hpp"
@@ -60,7 +61,7 @@ class PaymentCalls {
               {"metadata[payment]", payment_.id.hex()},
               {"metadata[ticket]", title}};
     for (std::size_t i = 1; i < methods.size(); ++i)
-      form.emplace_back("allowed_payment_method_types[" + std::to_string(i) + ']', methods[i]);
+      form.emplace_back(std::format("allowed_payment_method_types[{}]", i), methods[i]);
     if (!payment_.terms.destination.empty())
       form.emplace_back("transfer_data[destination]", payment_.terms.destination);
     if (has_fee()) form.emplace_back("application_fee_amount", amount_text(payment_.terms.fee));
@@ -265,9 +266,9 @@ class PaymentCalls {
   Exchange post_reversal(const std::string& path, std::int64_t before, std::int64_t amount) {
     Form form{{"amount", std::to_string(amount)}};
     if (has_fee()) form.emplace_back("refund_application_fee", "true");
-    std::string reversal_key = key("reversal") + "-" + std::to_string(before);
+    std::string reversal_key = std::format("{}-{}", key("reversal"), before);
     if (payment_.books && payment_.books->refused_reversals > 0)
-      reversal_key += "-" + std::to_string(payment_.books->refused_reversals);
+      reversal_key += std::format("-{}", payment_.books->refused_reversals);
     return Exchange{client_.post(path + "/reversals", reversal_key, form)};
   }
 

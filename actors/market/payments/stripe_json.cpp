@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <format>
 
 #include "actors/market/domain/sales/decline.hpp"
 #include "base/text.hpp"
@@ -110,10 +111,10 @@ static std::string field(const Json& json, const char* name) {
 }
 
 std::string describe(const HttpsAnswer& answer, const Json& body) {
-  std::string out = "the gateway answered " + std::to_string(answer.status);
+  std::string out = std::format("the gateway answered {}", answer.status);
   if (!body.is_object())
-    return out + " with " + std::to_string(answer.body.size()) +
-           " bytes that are not a JSON object: " + shown(answer.body);
+    return std::format("{} with {} bytes that are not a JSON object: {}", out, answer.body.size(),
+                       shown(answer.body));
   const auto* error = member(body, "error");
   const auto& told = error ? *error : body;
   if (!told.is_object()) return out + ": " + shown_json(told);

@@ -1,6 +1,5 @@
 #include "actors/market/payments/stripe_objects.hpp"
 
-#include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
 #include "actors/market/payments/stripe_metadata.hpp"
@@ -149,8 +148,7 @@ Parsed<RefundReport> parse_refund(const Json& object, const Currency& currency) 
     report.failure = words(text_at(object, "failure_reason"), status);
   } else if (status != "pending" && status != "requires_action") {
     return unknown_status(object);
-  } else if (text_at(object, "pending_reason") == "insufficient_funds" &&
-             all_nodes_read_release_0_5()) {
+  } else if (text_at(object, "pending_reason") == "insufficient_funds") {
     report.awaits_funds = true;
   }
   return report;

@@ -4,7 +4,6 @@
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/core/leader_calls.hpp"
 #include "actors/market/core/local_reads.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/sales/order_queries.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
@@ -86,8 +85,7 @@ Page<R> without_checks(Page<TicketChecked<R>> checked) {
 }  // namespace
 
 CafOrders::CafOrders(Market& market, RemoteQueries& queries, const ListReaders& readers,
-                     LimitedReservations& reservations, const MarketOptions& options,
-                     PaymentParts payments)
+                     BuyerLimit& reservations, const MarketOptions& options, PaymentParts payments)
     : market_(market),
       queries_(queries),
       door_(queries.door()),
@@ -138,7 +136,6 @@ Task<Seen<Order>> CafOrders::ask(OrderId id, Order::Command command, AskOptions 
 }
 Task<Seen<Order>> CafOrders::ask_until(OrderId id, Order::Command command,
                                        std::optional<PaymentId> awaited, AskOptions options) {
-  if (!all_nodes_read(command)) return answered<Seen<Order>>(awaits_upgrade());
   const auto until = awaited ? std::optional{PaymentSettled{*awaited}} : std::nullopt;
   return from_callback<Seen<Order>>(
       [this, id, command = std::move(command), options, until](Callback<Seen<Order>> done) mutable {
@@ -151,8 +148,7 @@ Task<Seen<Order>> CafOrders::ask_until(OrderId id, Order::Command command,
 Task<Seen<Order>> CafOrders::pay(OrderId id, Order::StartPayment start, AskOptions options) {
   const KeptDeadline deadline{options.deadline, now()};
   auto paid = co_await attempt(pay_now(id, start, options));
-  if (paid || !is(paid.error(), Rejection::payment_in_flight) || !all_nodes_read_release_0_5())
-    co_return paid;
+  if (paid || !is(paid.error(), Rejection::payment_in_flight)) co_return paid;
   co_await make_way_for(id, start, deadline.seen_at(now()));
   options.deadline = deadline.seen_at(now());
   co_return co_await pay_now(id, std::move(start), options);

@@ -4,7 +4,7 @@
 #include "actors/market/core/answers.hpp"
 #include "actors/market/sales/caf_payments.hpp"
 #include "actors/market/sales/order_service.hpp"
-#include "actors/market/tickets/limited_reservations.hpp"
+#include "actors/market/tickets/buyer_limit.hpp"
 #include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
@@ -13,7 +13,7 @@ class CafOrders final : public OrderService {
  public:
   // `market` need not be constructed yet.
   CafOrders(Market& market, RemoteQueries& queries, const ListReaders& readers,
-            LimitedReservations& reservations, const MarketOptions& options, PaymentParts payments);
+            BuyerLimit& reservations, const MarketOptions& options, PaymentParts payments);
 
   [[nodiscard]] PaymentService& payments() { return payments_; }
 
@@ -41,7 +41,7 @@ class CafOrders final : public OrderService {
   RemoteQueries& queries_;
   Door& door_;
   const ListReaders& readers_;
-  LimitedReservations& reservations_;
+  BuyerLimit& reservations_;
   CafPayments payments_;
 };
 

@@ -9,7 +9,6 @@
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/core/local_reads.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/sales/chain.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
@@ -24,7 +23,6 @@
 #include "actors/market/sales/order_queries.hpp"
 #include "actors/market/sales/parts.hpp"
 #include "actors/market/sales/sales.hpp"
-#include "actors/market/sales/upgrade_checks.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
@@ -87,11 +85,8 @@ Task<bool> require_standing_offer(Market& market, Seen<Order> purchase, TimeMs d
 
 Task<Order::StartPayment> CafPayments::add_terms(OrderId order, Order::StartPayment start,
                                                  TimeMs deadline) {
-  if (!all_nodes_read_payment_terms() ||
-      (is_confirmation_token(start.token) && !all_nodes_read_release_0_4()))
-    return answered<Order::StartPayment>(awaits_upgrade());
   start.terms = {parts_.gateway.mode(), /*uses_intent=*/true, options_.challenge_ms};
-  if (all_nodes_read_release_0_4()) start.books = Books{};
+  start.books = Books{};
   if (options_.payouts) return add_payout_terms(order, std::move(start), deadline);
   if (const auto known = committed_here<Order>(queries_.runtime(), order);
       known && !known->state->resale)
@@ -125,11 +120,9 @@ Task<Order::StartPayment> CafPayments::add_payout_terms(OrderId order, Order::St
   if (const auto decided = Order::decide(&state, start, market_.now()); !decided)
     co_return rejected_as(decided.error());
   const auto account = co_await attempt(payout_account(sale.seller, kept.seen_at(market_.now())));
-  const bool is_held = start.books.has_value();  // only cluster versions below 13 have no books
   const bool has_failed = !account && std::holds_alternative<Failure>(account.error().why);
   // The shop keeps held proceeds until it can pay them out, so the sale can do without the account.
-  const bool is_excused =
-      is_held && queries_.runtime().is_slot_down(slot_of(Seller::Key{sale.seller.text}));
+  const bool is_excused = queries_.runtime().is_slot_down(slot_of(Seller::Key{sale.seller.text}));
   if (has_failed && !is_excused) co_return std::unexpected{account.error()};
   if (!has_failed && (!account || !account->ready))
     co_return rejected_as(Rejection::seller_not_ready);
@@ -137,11 +130,7 @@ Task<Order::StartPayment> CafPayments::add_payout_terms(OrderId order, Order::St
 
   start.terms.fee =
       platform_fee(state.total(), options_.fee_basis_points, parts_.gateway.limits().step);
-  if (start.books) start.books->payee = sale.seller;
-  if (!is_held) {
-    start.terms.destination = account->id;
-    co_return start;
-  }
+  start.books->payee = sale.seller;
   PayoutHold& hold = start.books->hold.emplace(PayoutHold{options_.payout_delay_ms});
   if (state.show) {
     const Invocation call{market_, {}, kept.seen_at(market_.now()) - market_.now()};
@@ -163,7 +152,6 @@ Task<Seen<Order>> CafPayments::await_gateway(OrderId order, Order::Command comma
 }
 
 Task<Seen<Order>> CafPayments::refund(OrderId order, RefundRequest request, TimeMs deadline) {
-  if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
   const KeptDeadline kept{deadline, market_.now()};
   Order::RequestRefund command{request.id, !request.seller, request.tickets, request.relist};
   if (request.by_holder) command.by_holder = true;
@@ -177,14 +165,8 @@ Task<Seen<Order>> CafPayments::refund(OrderId order, RefundRequest request, Time
   if (sale.order.state->is_lost) co_return rejected_as(Rejection::order_not_paid);
   if (sale.order.state->counter()) command.member = request.member;
 
-  const bool is_cleared = all_nodes_read_release_0_4();
-  if (!is_cleared)
-    co_await end_resale_offers(market_, order, sale.order, command, kept.seen_at(market_.now()));
-  const TimeMs next = kept.seen_at(market_.now());
-  auto recording =
-      is_cleared ? clear_order(market_, sale.order.state->clearer(), order, next, command)
-                 : orders_.ask(order, Order::Command{command}, AskOptions{next, std::nullopt});
-  const auto recorded = co_await std::move(recording);
+  const auto recorded = co_await clear_order(market_, sale.order.state->clearer(), order,
+                                             kept.seen_at(market_.now()), command);
   // The order has the refund, so the repeat changes nothing. It only waits.
   const Order::Payment* payment = recorded.state->captured_payment();
   if (!payment || !payment->find_refund(request.id))
@@ -195,7 +177,6 @@ Task<Seen<Order>> CafPayments::refund(OrderId order, RefundRequest request, Time
 
 Task<Seen<Order>> CafPayments::sync(PaymentLocation payment, SyncTopic topic, TimeMs deadline) {
   for (;;) {
-    if (!all_nodes_read_payment_terms()) co_return failed_with(Failure::unavailable);
     const KeptDeadline kept{deadline, market_.now()};
     const auto seen = co_await current_order(Invocation::until(market_, deadline), payment.order);
     const Order::Payment* found = seen.state->find_payment(payment.payment);
@@ -206,7 +187,7 @@ Task<Seen<Order>> CafPayments::sync(PaymentLocation payment, SyncTopic topic, Ti
     const bool lacks_books =
         !found->books ||
         (topic == SyncTopic::disputes && found->books->payee.text.empty() && !seen.state->is_lost);
-    if (found->has_charge() && lacks_books && all_nodes_read_release_0_4()) {
+    if (found->has_charge() && lacks_books) {
       co_await clear_order(market_, seen.state->clearer(), payment.order, deadline, std::nullopt);
     } else {
       Order::GatewayCall call = gateway_call(*endpoint, *seen.state, *found);
@@ -273,16 +254,12 @@ Task<Page<OrderRow>> CafPayments::all_orders(PageRequest page) {
 }
 
 Task<PayoutAccount> CafPayments::payout_account(UserId seller, TimeMs deadline) {
-  if (!all_nodes_read_payment_terms())
-    return answered<PayoutAccount>(failed_with(Failure::unavailable));
   return pick_account(parts_.gateway.mode(),
                       read_aggregate<Seller>(queries_.door(), {std::move(seller.text)}, deadline));
 }
 
 Task<PayoutAccount> CafPayments::record_payout_account(UserId seller, std::string account,
                                                        bool ready, TimeMs deadline) {
-  if (!all_nodes_read_payment_terms())
-    return answered<PayoutAccount>(failed_with(Failure::unavailable));
   const PaymentMode mode = parts_.gateway.mode();
   return pick_account(
       mode, ask_aggregate<Seller>(queries_.door(), {std::move(seller.text)},

@@ -114,8 +114,7 @@ Task<PlacedOrder> order_from_show(Invocation call, Checkout checkout, bool is_re
 
 // The ticket of a seat that nobody has held yet does not exist.
 bool may_be_a_seat(const Refusal& refusal) {
-  return is(refusal, Rejection::ticket_in_show) ||
-         (is(refusal, Rejection::not_found) && all_nodes_read_shows());
+  return is(refusal, Rejection::ticket_in_show) || is(refusal, Rejection::not_found);
 }
 
 // A guest has one allowance. An account has its own, and that of its pool.
@@ -211,7 +210,7 @@ Task<PlacedOrder> hold_places(Invocation call, Checkout checkout) {
 }
 
 Task<PlacedOrder> place_order(Invocation call, Checkout checkout) {
-  if (!checkout.guest && !checkout.standing.is_unproved() && !HoldLimits::are_on(call.market.rules))
+  if (!checkout.guest && !checkout.standing.is_unproved() && !call.market.rules.limits_holds())
     return hold_places(call, std::move(checkout));
   return hold_within_limits(call, std::move(checkout));
 }

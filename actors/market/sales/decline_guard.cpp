@@ -9,7 +9,7 @@
 namespace usher {
 namespace {
 
-// Followed by the payment's id and the address. Older nodes ignore news with this prefix.
+// Followed by the payment's id and the address.
 constexpr std::string_view decline_news = "declined:";
 
 bool blames_the_card(std::string_view why) {

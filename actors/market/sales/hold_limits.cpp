@@ -9,8 +9,6 @@
 #include "actors/market/core/leader_calls.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
-#include "actors/market/core/unpaid_limit.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/domain/shows/show.hpp"
 #include "actors/market/domain/shows/waiter.hpp"
 #include "actors/market/tickets/buyer_limit.hpp"
@@ -153,7 +151,7 @@ Answered<std::monostate> judge(const ShopRules& rules, const std::vector<UnpaidO
 // Neither waiting nor signing in helps if the order alone is too large.
 Phrase message_to_guest(const ShopRules& rules, std::uint64_t places) {
   if (rules.unpaid_places_max != 0 && places > rules.unpaid_places_max)
-    return message_of(too_many_unpaid(rules.unpaid_places_max, 0).value());
+    return message_of(too_many_unpaid(rules.unpaid_places_max, 0).error());
   if (rules.can_prove)
     return places > rules.guest_places_max
                ? phrase("Confirm your e-mail address to order more than {0} tickets",
@@ -192,10 +190,6 @@ HoldLimits::HoldLimits(RemoteQueries& queries, LeaderCalls& calls, const BuyerLi
   calls.define<CountAtHome>();
 }
 
-bool HoldLimits::are_on(const ShopRules& rules) {
-  return rules.limits_holds() && all_nodes_read_release_0_4();
-}
-
 // An order is counted before it is placed, in case this node fails, and again afterwards, in case
 // the home has loaded its counts meanwhile.
 Task<std::optional<ShardSet>> HoldLimits::count(Invocation call, ShopRules rules,
@@ -219,7 +213,6 @@ Task<> HoldLimits::require_room(Invocation call, WantedHold wanted) const {
   constexpr std::size_t buyers_per_network = 4;
   ShopRules rules = call.market.rules;
   if (wanted.is_network) {
-    if (!all_nodes_read_release_0_4()) co_return awaits_upgrade();
     if (rules.guest_places_max == 0)
       co_return rejected_as(Rejection::account_required,
                             is_visitor(call.user())
@@ -228,7 +221,7 @@ Task<> HoldLimits::require_room(Invocation call, WantedHold wanted) const {
     rules.unpaid_places_max = rules.guest_places_max;
     rules.repeated_holds_max *= buyers_per_network;
   }
-  if (!are_on(rules)) co_return {};
+  if (!rules.limits_holds()) co_return {};
   const auto shards = co_await count(call, rules, wanted);
   if (!shards) co_return {};
   const TimeMs now = call.market.now();
@@ -250,7 +243,7 @@ Task<bool> HoldLimits::has_paid(UserId payer) const {
 
 Task<> HoldLimits::require_room_to_wait(Invocation call, ShowId show, std::uint64_t places) const {
   const ShopRules& rules = call.market.rules;
-  if (!are_on(rules)) co_return {};
+  if (!rules.limits_holds()) co_return {};
   const WantedHold wanted{show.slot(), places};
   const auto shards = co_await count(call, rules, wanted);
   if (!shards) co_return {};

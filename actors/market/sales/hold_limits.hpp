@@ -1,5 +1,5 @@
 // The limits on what one buyer holds without paying (ShopRules). They hold across shows, nodes and
-// restarts, and apply from cluster version 13. The buyer's home slot has an upper bound
+// restarts. The buyer's home slot has an upper bound
 // (hold_counts.hpp), and stored orders are read only if that exceeds a limit.
 #pragma once
 
@@ -29,7 +29,6 @@ class HoldLimits {
   // Defines the queries and the call. The arguments must outlive this object.
   HoldLimits(RemoteQueries& queries, LeaderCalls& calls, const BuyerLimit& counts);
 
-  [[nodiscard]] static bool are_on(const ShopRules& rules);
   // Whether the order is within the limits. Call it before and after placing the order.
   // Rejections: too_many_unpaid_places, and too_many_holds unless it is placed.
   Task<> require_room(Invocation call, WantedHold wanted) const;

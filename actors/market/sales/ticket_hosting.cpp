@@ -111,9 +111,7 @@ void Hosted<Ticket>::attach(const AttachContext& context, const TicketId& id,
         !sale->voided)
       mail.add({MailKind::show_cancelled, *sale->holder, listing.show->hex(), listing.title});
   }
-  // Below version 13, the mail waits for the opening of the order's books.
-  if (before && before->sale() && all_nodes_read_release_0_4())
-    tell_holder(mail, id, *before, events, after);
+  if (before && before->sale()) tell_holder(mail, id, *before, events, after);
 }
 
 void Hosted<Ticket>::explain(Refusal& refusal, const Ticket::State* ticket,

@@ -1,6 +1,7 @@
 #include "actors/market/search/ticket_index.hpp"
 
 #include <algorithm>
+#include <format>
 #include <mutex>
 #include <tuple>
 #include <utility>
@@ -127,8 +128,10 @@ void TicketIndex::enforce_memory_limit() {
   // Retrying no sooner than this costs at most one row read per record written.
   suspended_until_ = journal_.feed_end() + std::max(tickets, options_.step_rows);
   if (options_.log)
-    options_.log("the search index exceeded its memory limit at " + std::to_string(tickets) +
-                 " tickets, so searches scan the list: raise readers.search_index_bytes_max");
+    options_.log(
+        std::format("the search index exceeded its memory limit at {} tickets, so searches scan "
+                    "the list: raise readers.search_index_bytes_max",
+                    tickets));
 }
 
 // The list mixes all shards, so one pass loads every absent shard. The pass is not a consistent

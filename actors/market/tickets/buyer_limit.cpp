@@ -11,10 +11,14 @@
 #include <vector>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/core/hosting.hpp"
+#include "actors/market/core/kept_deadline.hpp"
 #include "actors/market/tickets/buyer_queries.hpp"
 #include "actors/market/tickets/listings.hpp"
-#include "actors/market/tickets/stored_holds.hpp"
+#include "actors/market/tickets/live_reservations.hpp"
+#include "actors/market/tickets/question_codec.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
+#include "actors/runtime/routing/forwarding.hpp"
 #include "actors/runtime/steady_time.hpp"
 
 namespace usher::buyer_limit {
@@ -34,6 +38,7 @@ struct Conclude {
 struct Ended {
   OrderId order;
 };
+// Reads the buyer's counted orders linearizably, and stops counting those that have ended.
 struct Recount {
   UserId buyer;
   Callback<std::monostate> done;
@@ -62,6 +67,20 @@ namespace {
 
 // A buyer is read from replicas that lag by no more than this.
 constexpr DurationMs replica_lag_ms_max = 1'000;
+
+// Whoever hears that an order has ended waits so long for the node that counts it. One that is not
+// there does not count, and its successor reads the journal.
+constexpr DurationMs count_ms_max = 500;
+
+// What is certainly not executed takes no place, nor does the repeat of what was bought long ago.
+LiveReservations::Outcome outcome_of(const Answered<Seen<Ticket>>& answer) {
+  if (answer)
+    return answer->state->hold && answer->state->hold->sold ? LiveReservations::Outcome::not_done
+                                                            : LiveReservations::Outcome::reserved;
+  const auto* failure = std::get_if<Failure>(&answer.error().why);
+  return failure && *failure == Failure::unknown ? LiveReservations::Outcome::unknown
+                                                 : LiveReservations::Outcome::not_done;
+}
 
 template <class Body>
 void post(const caf::actor& to, Body body) {
@@ -151,15 +170,13 @@ class Counter {
   }
 
   [[nodiscard]] std::optional<HoldCount> count_of(HolderKey holder) const {
-    if (!all_nodes_read_release_0_5()) return std::nullopt;
     return counts_.find(holder, home_of(holder));
   }
 
   // The counts are loaded once the previous leader's orders are certain to be stored.
   void load_counts_if_due(HolderKey holder) {
     const Runtime& runtime = queries_.runtime();
-    if (!all_nodes_read_release_0_5() || !counts_.needs_load(home_of(holder), steady_ms(*self_)))
-      return;
+    if (!counts_.needs_load(home_of(holder), steady_ms(*self_))) return;
     const std::vector<Epoch> epochs(runtime.epochs.begin(), runtime.epochs.end());
     if (counted_here_ms(runtime, holder.slot()) <= 0) return;
     // An order outlives its deadline while its payment is open, and the nodes' clocks differ.
@@ -240,43 +257,153 @@ caf::behavior counter_actor(caf::event_based_actor* self, RemoteQueries* queries
 }  // namespace
 }  // namespace buyer_limit
 
+std::unexpected<Refusal> too_many_unpaid(std::uint64_t limit, std::uint64_t held) {
+  return rejected_as(Rejection::too_many_unpaid_places,
+                     held == 0 ? phrase("You can hold at most {0} unpaid tickets at a time", limit)
+                               : phrase("You can hold at most {0} unpaid tickets at a time, and "
+                                        "you hold {1}. Pay or cancel an order first",
+                                        limit, held));
+}
+
 BuyerLimit::BuyerLimit(caf::actor_system& system, RemoteQueries& queries, std::size_t live_max,
                        DurationMs counted_ms)
-    : queries_(queries),
-      is_on_(live_max > 0),
+    : door_(queries.door()),
+      limits_reservations_(live_max > 0),
       actor_(system.spawn<caf::lazy_init>(buyer_limit::counter_actor, &queries, live_max,
                                           counted_ms)) {
   define_buyer_queries(queries);
-  define_stored_holds(queries);
-}
-
-void BuyerLimit::claim(const UserId& buyer, const OrderId& order,
-                       std::function<void(LiveReservations::Claim)> then, Epoch epoch) const {
-  using Verdict = LiveReservations::Claim;
-  auto done = exactly_once<Verdict>(queries_.runtime(),
-                                    [then = std::move(then)](const Answered<Verdict>& verdict) {
-                                      then(verdict.value_or(Verdict::unavailable));
-                                    });
-  buyer_limit::post(actor_, buyer_limit::ClaimPlace{buyer, order, epoch, std::move(done)});
-}
-
-void BuyerLimit::conclude(const UserId& buyer, const OrderId& order,
-                          LiveReservations::Outcome outcome) const {
-  buyer_limit::post(actor_, buyer_limit::Conclude{buyer, order, outcome});
-}
-
-void BuyerLimit::ended(const OrderId& order) const {
-  buyer_limit::post(actor_, buyer_limit::Ended{order});
-}
-
-void BuyerLimit::recount(const UserId& buyer, Callback<std::monostate> done) const {
-  buyer_limit::post(actor_,
-                    buyer_limit::Recount{buyer, exactly_once(queries_.runtime(), std::move(done))});
 }
 
 void BuyerLimit::count(const CountedHold& hold, Callback<std::optional<HoldCount>> done) const {
-  buyer_limit::post(
-      actor_, buyer_limit::CountHold{hold, exactly_once(queries_.runtime(), std::move(done))});
+  buyer_limit::post(actor_,
+                    buyer_limit::CountHold{hold, exactly_once(door_.runtime(), std::move(done))});
+}
+
+void BuyerLimit::reserve(TicketId id, Ticket::Reserve reservation, AskOptions options,
+                         Callback<Seen<Ticket>> done) {
+  if (!door_.runtime().forwarding)
+    return count_and_reserve(id, std::move(reservation), options, std::move(done));
+  // Refuse here: forwarding would retry the same answer from the buyer's shard for seconds.
+  if (door_.runtime().is_slot_down(id.slot())) return done(failed_with(Failure::unavailable));
+  const Slot slot = slot_of_buyer(reservation.buyer);
+  // Nobody can count for this buyer now. The next leader of that shard reads the orders again.
+  if (door_.runtime().is_slot_down(slot))
+    return door_.ask<Ticket>(id, std::move(reservation), options, std::move(done));
+  door_.question(slot, encode_question(ReserveFor{id, std::move(reservation), options.if_version}),
+                 options.deadline, [done = std::move(done)](Answered<Told> answer) {
+                   done(seen_in<Ticket>(std::move(answer)));
+                 });
+}
+
+void BuyerLimit::answer(const std::string& question, TimeMs deadline, Callback<Told> done) {
+  auto asked = decode_question(question);
+  if (!asked) return done(failed_with(Failure::unavailable));
+  if (const auto* over = std::get_if<OrderEnded>(&*asked)) {
+    buyer_limit::post(actor_, buyer_limit::Ended{over->order});
+    return done(Told{});
+  }
+  auto& wanted = std::get<ReserveFor>(*asked);
+  count_and_reserve(wanted.ticket, std::move(wanted.reservation), {deadline, wanted.if_version},
+                    [done = std::move(done)](const Answered<Seen<Ticket>>& answer) {
+                      done(told<Ticket>(answer));
+                    });
+}
+
+void BuyerLimit::count_and_reserve(TicketId id, Ticket::Reserve reservation, AskOptions options,
+                                   Callback<Seen<Ticket>> done, bool is_sure) {
+  using Verdict = LiveReservations::Claim;
+  const Runtime& runtime = door_.runtime();
+  const UserId buyer = reservation.buyer;
+  const OrderId order = reservation.order;
+  const Epoch epoch =
+      runtime.forwarding ? runtime.epochs[runtime.shards.shard_of(slot_of_buyer(buyer))].load() : 0;
+  // Not led here yet, or no longer: what it knows of the buyer may be of any time.
+  if (runtime.forwarding && epoch == 0) return done(failed_with(Failure::unavailable));
+  auto then = [this, id, reservation = std::move(reservation), options, done = std::move(done),
+               is_sure, deadline = KeptDeadline{options.deadline, now()},
+               trace = current_trace()](const Answered<Verdict>& claim) mutable {
+    const Tracing tracing{trace};  // several may wait for what one of them has read
+    options.deadline = deadline.seen_at(now());
+    switch (claim.value_or(Verdict::unavailable)) {
+      case Verdict::too_many:
+        if (!is_sure) return count_again(id, std::move(reservation), options, std::move(done));
+        return done(std::unexpected(Refusal{Rejection::too_many_reservations, 0, {}}));
+      case Verdict::unavailable:
+        return done(failed_with(Failure::unavailable));
+      case Verdict::granted:
+        done = [counter = actor_, user = reservation.buyer, claimed = reservation.order,
+                reply = std::move(done)](Answered<Seen<Ticket>> answer) {
+          buyer_limit::post(counter,
+                            buyer_limit::Conclude{user, claimed, buyer_limit::outcome_of(answer)});
+          reply(std::move(answer));
+        };
+    }
+    door_.ask<Ticket>(id, std::move(reservation), options, {}, std::move(done));
+  };
+  buyer_limit::post(actor_,
+                    buyer_limit::ClaimPlace{buyer, order, epoch,
+                                            exactly_once<Verdict>(runtime, std::move(then))});
+}
+
+// What is counted follows the feed of this node, and the buyer may be ahead of that: he has read,
+// maybe at another node, that an order of his has run out. So nobody is refused by hearsay, unless
+// he asks so much that he fills the line by himself. It is in his name: who is refused all day
+// keeps no list from anybody else.
+void BuyerLimit::count_again(TicketId id, Ticket::Reserve reservation, AskOptions options,
+                             Callback<Seen<Ticket>> done) {
+  const UserId buyer = reservation.buyer;
+  auto then = [this, id, reservation = std::move(reservation), options,
+               deadline = KeptDeadline{options.deadline, now()},
+               done = std::move(done)](const Answered<std::monostate>& counted) mutable {
+    if (!counted && !is(counted.error(), Failure::overloaded))
+      return done(std::unexpected(counted.error()));
+    options.deadline = deadline.seen_at(now());
+    count_and_reserve(id, reservation, options, done, /*is_sure=*/true);
+  };
+  buyer_limit::post(actor_, buyer_limit::Recount{buyer, exactly_once<std::monostate>(
+                                                            door_.runtime(), std::move(then))});
+}
+
+Callback<Seen<Order>> BuyerLimit::noting_the_end(OrderId id, Callback<Seen<Order>> done) {
+  if (!limits_reservations_) return done;
+  const Runtime& runtime = door_.runtime();
+  if (runtime.forwarding)
+    return [&runtime, id, done = std::move(done)](Answered<Seen<Order>> answer) {
+      if (!answer || !answer->state->has_ended() || answer->state->show)
+        return done(std::move(answer));
+      const Slot slot = slot_of_buyer(answer->state->buyer);
+      const Callback<Told> counted = [answer = std::move(answer), done](const Answered<Told>&) {
+        done(answer);
+      };
+      runtime.forwarding->ask_door(slot, encode_question(OrderEnded{id}),
+                                   runtime.clock.now_ms() + buyer_limit::count_ms_max,
+                                   /*is_repeatable=*/true, exactly_once<Told>(runtime, counted));
+    };
+  return [counter = actor_, id, done = std::move(done)](Answered<Seen<Order>> answer) {
+    if (answer && answer->state->has_ended() && !answer->state->show)
+      buyer_limit::post(counter, buyer_limit::Ended{id});
+    done(std::move(answer));
+  };
+}
+
+void BuyerLimit::see(const std::vector<FeedRecord>& records) {
+  if (!limits_reservations_) return;
+  for (const auto& [seq, record] : records) {
+    const auto type = static_cast<RecordType>(record.type);
+    if (type == RecordType::order_cancelled || type == RecordType::order_paid) {
+      if (const auto order = key_of<Order>(record.stream))
+        buyer_limit::post(actor_, buyer_limit::Ended{*order});
+    } else if (type == RecordType::ticket_released || type == RecordType::ticket_sold) {
+      // Until its ticket has heard of the end, the repeat of a reservation is taken for a live one.
+      const auto event = decode_event<Ticket>(record.type, record.schema, record.payload);
+      if (!event) continue;
+      if (const auto* released = std::get_if<Ticket::Released>(&*event);
+          released && !released->listing.show)
+        buyer_limit::post(actor_, buyer_limit::Ended{released->order});
+      else if (const auto* sold = std::get_if<Ticket::Sold>(&*event); sold && !sold->listing.show)
+        buyer_limit::post(actor_, buyer_limit::Ended{sold->order});
+    }
+  }
 }
 
 }  // namespace usher

@@ -4,9 +4,8 @@
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/making.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/search/list_readers.hpp"
-#include "actors/market/tickets/limited_reservations.hpp"
+#include "actors/market/tickets/buyer_limit.hpp"
 #include "actors/market/tickets/listings.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
@@ -74,15 +73,14 @@ struct TicketHistory {
 
 class Service final : public TicketService {
  public:
-  Service(RemoteQueries& queries, const ListReaders& readers, LimitedReservations& reservations)
+  Service(RemoteQueries& queries, const ListReaders& readers, BuyerLimit& reservations)
       : queries_(queries), readers_(readers), reservations_(reservations) {
     define_lists<ForSale, TicketsOf, TicketHistory>(queries, readers);
   }
 
   Task<Seen<Ticket>> ask(TicketId id, Ticket::Command command, AskOptions options) override {
-    if (!all_nodes_read(command)) return answered<Seen<Ticket>>(awaits_upgrade());
     auto* reserve = std::get_if<Ticket::Reserve>(&command);
-    if (!reserve || !reservations_.is_on())
+    if (!reserve || !reservations_.limits_reservations())
       return ask_aggregate<Ticket>(queries_.door(), id, std::move(command), options);
     return from_callback<Seen<Ticket>>([this, id, reservation = std::move(*reserve),
                                         options](Callback<Seen<Ticket>> done) mutable {
@@ -117,7 +115,7 @@ class Service final : public TicketService {
  private:
   RemoteQueries& queries_;
   const ListReaders& readers_;
-  LimitedReservations& reservations_;
+  BuyerLimit& reservations_;
 };
 
 struct Offering {
@@ -151,7 +149,7 @@ struct Offering {
 
 std::unique_ptr<TicketService> make_ticket_service(RemoteQueries& queries,
                                                    const ListReaders& readers,
-                                                   LimitedReservations& reservations) {
+                                                   BuyerLimit& reservations) {
   return std::make_unique<ticket_detail::Service>(queries, readers, reservations);
 }
 

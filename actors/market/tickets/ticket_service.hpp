@@ -15,7 +15,7 @@ namespace usher {
 
 class ListReaders;
 class RemoteQueries;
-class LimitedReservations;
+class BuyerLimit;
 
 class TicketService {
  public:
@@ -38,7 +38,7 @@ class TicketService {
 
 [[nodiscard]] std::unique_ptr<TicketService> make_ticket_service(RemoteQueries& queries,
                                                                  const ListReaders& readers,
-                                                                 LimitedReservations& reservations);
+                                                                 BuyerLimit& reservations);
 
 // A ticket as it was offered: its first version.
 struct Offered {

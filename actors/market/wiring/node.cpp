@@ -216,7 +216,7 @@ struct Node::Impl {
   const std::unique_ptr<AccountService> accounts = make_account_service(queries);
   CafPasswords password_service;
   AuditLog audit{queries};
-  LimitedReservations reservations;
+  BuyerLimit reservations;
   const std::unique_ptr<TicketService> tickets =
       make_ticket_service(queries, readers, reservations);
   ShowService shows{queries, readers};
@@ -229,7 +229,7 @@ struct Node::Impl {
       make_admission_service(market, queries, readers, keys);
   const std::unique_ptr<FeedService> feed = make_feed_service(queries.door());
   SubscriptionDoor subscriptions{queries};
-  HoldLimits holds{queries, leaders, reservations.limit()};
+  HoldLimits holds{queries, leaders, reservations};
   LedgerService ledger;
   OrganisationService organisations{queries};
   ProductionService productions{queries};

@@ -9,7 +9,6 @@
 #include "actors/market/tickets/hold_counts.hpp"
 #include "actors/runtime/tasks/task_group.hpp"
 #include "tests/sim/calls/show_cluster.hpp"
-#include "tests/support/before_upgrade.hpp"
 
 namespace home_limits_test {
 
@@ -235,8 +234,6 @@ TEST_CASE_FIXTURE(Limited, "each shard's mail has one sender, after a pause for 
   };
   for (std::size_t shard = 0; shard < shows.size(); ++shard)
     CHECK(senders()[shard] == std::vector{leader_of(shows[shard].slot()).number});
-  const testing::BeforeUpgrade older{13};
-  for (const auto& nodes : senders()) CHECK(nodes == std::vector{leader_of(0).number});
 }
 
 }  // namespace home_limits_test

@@ -10,7 +10,6 @@
 #include "actors/market/shows/recent_shows.hpp"
 #include "tests/sim/calls/show_cluster.hpp"
 #include "tests/sim/shop/seeded_bug.hpp"
-#include "tests/support/before_upgrade.hpp"
 
 namespace leader_calls_test {
 
@@ -115,14 +114,6 @@ TEST_CASE_FIXTURE(Sale, "a repeated payment gets the first one, at any node") {
   for (const auto& member : members)
     CHECK(await(pay(at(*member), id, key_in_first_shard(1))).value().payment == first.payment);
   CHECK(gateway.ledger.size() == 1);
-}
-
-TEST_CASE_FIXTURE(Sale, "before the upgrade, the first node runs the use case") {
-  const testing::BeforeUpgrade older{13};
-  CHECK_FALSE(at(*other).market.leaders.is_remote(shows[0].slot()));
-  const OrderId id = place();
-  REQUIRE(await(pay(at(*other), id)));
-  CHECK(await(order_with_tickets(at(*other), id)).value().tickets.size() == 4);
 }
 
 TEST_CASE_FIXTURE(Sale, "a leader hands back a call that it does not know or cannot read") {

@@ -2,11 +2,9 @@
 #include <doctest/doctest.h>
 
 #include <numeric>
-#include <optional>
 
 #include "actors/market/shows/productions/dates.hpp"
 #include "tests/sim/calls/show_cluster.hpp"
-#include "tests/support/before_upgrade.hpp"
 
 namespace production_edits_test {
 
@@ -50,9 +48,6 @@ TEST_CASE_FIXTURE(Pending, "an edit of a production is stored although dates hav
 }
 
 TEST_CASE_FIXTURE(Pending, "an edit of a production does not overwrite one that it has not seen") {
-  std::optional<testing::BeforeUpgrade> mixed;
-  SUBCASE("when all nodes are upgraded") {}
-  SUBCASE("while a node runs 0.4.0") { mixed.emplace(13); }
   REQUIRE(await(retitle("Hamlet")));
   const auto second = await(retitle("Macbeth"));
   REQUIRE_FALSE(second);

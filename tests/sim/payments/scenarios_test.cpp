@@ -3,21 +3,19 @@
 
 #include "actors/market/admission/resale.hpp"
 #include "actors/market/core/codec.hpp"
-#include "actors/market/ledger/books.hpp"
 #include "actors/market/ledger/restore_wait.hpp"
+#include "actors/market/migration/old_books.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
 #include "actors/runtime/codec/forms.hpp"
 #include "tests/sim/payments/shop_cluster.hpp"
-#include "tests/support/before_upgrade.hpp"
 
 namespace scenarios_test {
 
 using namespace usher;
 using namespace usher::sim;
-using testing::BeforeUpgrade;
 using Call = Order::GatewayCall;
 using Why = decltype(Refusal::why);
 
@@ -57,6 +55,30 @@ struct Shop : ShopCluster {
     entry().disputes = {{"dp_1", status, price}};
     REQUIRE(sync(at, SyncTopic::disputes));
     pass(5'000);
+  }
+  // Stores a payment as releases up to 0.3.0 did. With payouts, the gateway pays the payee at once.
+  void pay_without_books(const UserId& payee) {
+    at.payment = market().ids.new_payment_id(at.order.slot());
+    PaymentTerms terms{gateway.mode(), /*uses_intent=*/true, options.challenge_ms};
+    if (options.payouts)
+      terms.destination = await(payments().payout_account(payee, deadline())).value().id;
+    tell_order(Order::StartPayment{at.payment, the_buyer, "pm_visa", terms});
+    pass(500);
+    REQUIRE(order().status == Order::Status::complete);
+  }
+  // Unlike decide_dispute(), this does not open the payment's books.
+  void record_dispute(Dispute::Status status) {
+    entry().disputes = {{"dp_1", status, price}};
+    Dispute reported = entry().disputes.front();
+    const Order::State before = order();
+    if (const Dispute* known = before.captured_payment()->find_dispute(reported.reference))
+      reported.changed_at = known->changed_at;
+    tell_order(
+        Order::Observe{at.payment, GatewayEndpoint::list_disputes, DisputesReport{{reported}}});
+    pass(5'000);
+  }
+  void tell_order(const Order::Command& command) {
+    REQUIRE(await(market().orders.ask(at.order, command, {deadline(), {}})));
   }
   std::size_t open_books() {
     return await(open_old_books({market(), Principal::the_operator(), 3'000})).value();
@@ -197,7 +219,6 @@ TEST_CASE("a node that leads no shard can tell that the shop was not restored") 
   const NodeNumber leader = shop.members[0]->node->runtime().leaders[0];
   const Invocation call{shop.members[leader % 3]->node->market(), {}, 3'000};
   REQUIRE(shop.gateway.mode() != PaymentMode::sandbox);
-  REQUIRE(all_nodes_read_release_0_4());
   CHECK(shop.await(require_reconciled(call)));
 }
 
@@ -221,14 +242,17 @@ TEST_CASE_FIXTURE(Shop, "a relisted ticket sells again, and the seller sees both
 
 // Its buyer has paid for a ticket and offers it for resale.
 struct ResaleShop : Shop {
-  explicit ResaleShop(bool has_payouts) {
+  explicit ResaleShop(bool has_payouts, bool has_books = true) {
     options.payouts = has_payouts;
     open();
     if (has_payouts) {
       onboard_seller();
       REQUIRE(await(payments().record_payout_account(the_buyer, "acct_2", true, deadline())));
     }
-    REQUIRE(pay("pm_visa"));
+    if (has_books)
+      REQUIRE(pay("pm_visa"));
+    else
+      pay_without_books(the_seller);
     REQUIRE(offer());
   }
   Answered<Seen<Ticket>> offer() {
@@ -238,6 +262,13 @@ struct ResaleShop : Shop {
   Answered<Reservation> reserve() {
     return await(reserve_ticket(market(), listed, the_buyer, hour_ms, {{}, deadline()}));
   }
+  // Releases up to 0.3.0 stored a refund request without restricting the ticket.
+  void start_refund_at_order_only() {
+    stall_refunds();
+    const Ticket::Command end = Ticket::EndResale{the_buyer};
+    REQUIRE(await(market().tickets.ask(listed, end, {deadline(), {}})));
+    tell_order(Order::RequestRefund{new_refund_id(), false, {}, false});
+  }
   void stall_refunds() {
     gateway.intercept = [](const Call& call, const auto& execute) -> GatewayReply {
       if (call.endpoint == GatewayEndpoint::create_refund) return Unknown{"500"};
@@ -246,18 +277,12 @@ struct ResaleShop : Shop {
   }
 };
 
-// With and without payouts, before and after the last node is upgraded from release 0.3.0.
 void in_every_resale_shop(const std::function<void(ResaleShop&)>& story) {
-  for (const bool is_upgraded : {false, true})
-    for (const bool has_payouts : {false, true}) {
-      CAPTURE(is_upgraded);
-      CAPTURE(has_payouts);
-      std::optional<BeforeUpgrade> older;
-      if (!is_upgraded) older.emplace();
-      ResaleShop shop{has_payouts};
-      story(shop);
-      CHECK(all_nodes_read_release_0_4() == is_upgraded);
-    }
+  for (const bool has_payouts : {false, true}) {
+    CAPTURE(has_payouts);
+    ResaleShop shop{has_payouts};
+    story(shop);
+  }
 }
 
 TEST_CASE("a ticket cannot be refunded while its resale is reserved") {
@@ -272,19 +297,14 @@ TEST_CASE("a resale cannot be reserved while its ticket is being refunded") {
     shop.stall_refunds();
     REQUIRE(shop.refund(the_seller).value().state->returns.empty());
     const auto reserved = shop.reserve();
-    // During an upgrade the offer has ended, so the ticket counts as sold.
-    const Rejection expected =
-        all_nodes_read_release_0_4() ? Rejection::ticket_withdrawn : Rejection::ticket_reserved;
-    CHECK((!reserved && is(reserved.error(), expected)));
+    CHECK((!reserved && is(reserved.error(), Rejection::ticket_withdrawn)));
   });
 }
 
-TEST_CASE("during an upgrade, a ticket cannot be offered again while it is being refunded") {
-  const BeforeUpgrade older;
+TEST_CASE("a ticket cannot be offered again during a refund that only its order knows") {
   for (const bool has_payouts : {false, true}) {
-    ResaleShop shop{has_payouts};
-    shop.stall_refunds();
-    REQUIRE(shop.refund(the_seller));
+    ResaleShop shop{has_payouts, /*has_books=*/false};
+    shop.start_refund_at_order_only();
     const Pass pass{shop.listed, shop.ticket(shop.listed), "", Pass::Status::valid, shop.at.order};
     const auto offer =
         shop.await(resale_offer({shop.market(), the_buyer, 3'000}, pass, price, has_payouts));
@@ -292,56 +312,49 @@ TEST_CASE("during an upgrade, a ticket cannot be offered again while it is being
   }
 }
 
-// Its buyer has paid for a ticket and transferred it, below cluster version 13.
+// Its buyer has paid for a ticket without books, and has transferred it.
 struct TransferShop : Shop {
   TransferShop() {
     options.attaches = true;  // mail
     open();
-    REQUIRE(pay("pm_visa"));
+    pay_without_books(the_seller);
     tell(Ticket::Reissue{{the_buyer, at.order}, {"friend"}, CodeId{listed.bytes()}});
   }
   void tell(const Ticket::Command& command) {
     REQUIRE(await(market().tickets.ask(listed, command, {deadline(), {}})));
   }
-  MailRequest only_mail_after_opening() {
-    older.reset();
-    REQUIRE(open_books() == 1);
+  std::vector<MailRequest> mail_to_holder(MailKind kind) {
     const auto mail = await(market().outbox.mail_of(at.order, {10, {}}));
-    REQUIRE(mail.value().rows.size() == 1);
-    CHECK(mail->rows.front().state.request.to.text == "friend");
-    return mail->rows.front().state.request;
+    std::vector<MailRequest> found;
+    for (const auto& row : mail.value().rows)
+      if (row.state.request.to.text == "friend" && row.state.request.kind == kind)
+        found.push_back(row.state.request);
+    return found;
   }
-
-  std::optional<BeforeUpgrade> older{std::in_place};
 };
 
-TEST_CASE("a holder is told once of a ticket that is voided before its order's books are opened") {
-  for (const bool is_upgraded : {false, true}) {
-    CAPTURE(is_upgraded);
-    TransferShop shop;
-    if (is_upgraded) shop.older.reset();
-    shop.tell(Ticket::Void{shop.at.order, shop.market().now()});
-    const MailRequest mail = shop.only_mail_after_opening();
-    CHECK(mail.kind == MailKind::ticket_voided);
-    CHECK(mail.is_late.has_value() != is_upgraded);
-  }
+TEST_CASE_FIXTURE(TransferShop,
+                  "a holder is told once of a ticket that is voided before the books are opened") {
+  tell(Ticket::Void{at.order, market().now()});
+  REQUIRE(open_books() == 1);
+  const auto mail = mail_to_holder(MailKind::ticket_voided);
+  REQUIRE(mail.size() == 1);
+  CHECK_FALSE(mail.front().is_late.has_value());
 }
 
-TEST_CASE_FIXTURE(TransferShop,
-                  "the opening does not call a ticket void that it makes valid again") {
-  decide_dispute(Dispute::Status::lost);
-  decide_dispute(Dispute::Status::won);
-  CHECK(only_mail_after_opening().kind == MailKind::ticket_reinstated);
+TEST_CASE_FIXTURE(TransferShop, "a holder is told of a ticket that the opening makes valid again") {
+  record_dispute(Dispute::Status::lost);
+  record_dispute(Dispute::Status::won);
+  REQUIRE(open_books() == 1);
+  CHECK(mail_to_holder(MailKind::ticket_reinstated).size() == 1);
 }
 
 TEST_CASE("a late win goes to the buyer of an old resale whose reseller is owed the price") {
-  std::optional<BeforeUpgrade> older{std::in_place};
-  ResaleShop shop{/*has_payouts=*/true};
+  ResaleShop shop{/*has_payouts=*/true, /*has_books=*/false};
   const PaymentLocation first = shop.at;
   shop.at.order = shop.reserve().value().order;
-  REQUIRE(shop.pay("pm_visa"));
-  shop.decide_dispute(Dispute::Status::lost);
-  older.reset();
+  shop.pay_without_books(the_buyer);
+  shop.record_dispute(Dispute::Status::lost);
   shop.open_books();
   shop.decide_dispute(Dispute::Status::won);
   CHECK(shop.order().amounts().owed == price);
@@ -372,12 +385,10 @@ TEST_CASE("a refund that the order refuses leaves the resale on offer") {
   });
 }
 
-TEST_CASE("a resale that an older node offers during its refund cannot be paid") {
-  const BeforeUpgrade older;
+TEST_CASE("a resale cannot be paid during a refund that only the earlier order knows") {
   for (const bool has_payouts : {false, true}) {
-    ResaleShop shop{has_payouts};
-    shop.stall_refunds();
-    REQUIRE(shop.refund(the_seller));
+    ResaleShop shop{has_payouts, /*has_books=*/false};
+    shop.start_refund_at_order_only();
     REQUIRE(shop.offer());
     shop.place_order(shop.listed);
     CHECK(fails_with(shop.pay("pm_visa"), Rejection::ticket_withdrawn));
@@ -432,15 +443,6 @@ TEST_CASE_FIXTURE(Shop, "a stored charge that is completed days after its 500 is
   pass(26 * hour_ms, hour_ms);
   CHECK(refunded == std::vector<std::string>{"ch_late"});
   CHECK(order().payments[0].status == Order::PaymentStatus::refunded);
-}
-
-TEST_CASE_FIXTURE(Shop, "no payment starts while a node cannot read its intent") {
-  const BeforeUpgrade older;
-  cluster_version = 11;
-  open();
-  for (const char* token : {"pm_visa", "tok_visa"})
-    CHECK(fails_with(pay(token), Failure::unavailable));
-  CHECK(order().payments.empty());
 }
 
 TEST_CASE("buyers who paid in time are served in order, long after their deadline") {

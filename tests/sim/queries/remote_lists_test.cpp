@@ -262,16 +262,6 @@ TEST_CASE_FIXTURE(QueriedShop, "a replica refuses shards that it does not hold")
   CHECK(for_sale() == "unavailable");
 }
 
-TEST_CASE_FIXTURE(QueriedShop, "no query is sent before all nodes support queries") {
-  open();
-  place(disjoint);
-  const std::uint64_t before = sent();
-  const auto version = cluster_version.exchange(link_version_of_queries - 1);
-  CHECK(for_sale() == "unavailable");
-  cluster_version = version;
-  CHECK(sent() == before);
-}
-
 TEST_CASE_FIXTURE(QueriedShop, "unknown queries, invalid arguments and oversized frames fail") {
   open();
   place(ReplicaMap(6, n2));

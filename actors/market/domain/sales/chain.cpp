@@ -61,7 +61,9 @@ std::expected<Order::State, Rejection> after_command(const Order::State& order,
   return after;
 }
 
-bool is_taken_back(const Order::State& before, const Order::State& after, const TicketId& ticket) {
+// Whether this change of an order refunds or voids the ticket.
+static bool is_taken_back(const Order::State& before, const Order::State& after,
+                          const TicketId& ticket) {
   return restriction_of(after, ticket) == Ticket::Restriction::refund &&
          restriction_of(before, ticket) != Ticket::Restriction::refund;
 }

@@ -22,9 +22,6 @@ namespace usher {
 [[nodiscard]] std::expected<Order::State, Rejection> after_command(const Order::State& order,
                                                                    const Order::Command& command,
                                                                    TimeMs now);
-// Whether this change of an order refunds or voids the ticket.
-[[nodiscard]] bool is_taken_back(const Order::State& before, const Order::State& after,
-                                 const TicketId& ticket);
 // A refund takes the order from `before` to `after`. It must not overtake a resale that would pay
 // the holder too. A holder cannot give back a ticket that was used, and a used ticket cannot go
 // back to the reseller whose proceeds would pay for the refund.

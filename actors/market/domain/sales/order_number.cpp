@@ -1,5 +1,7 @@
 #include "actors/market/domain/sales/order_number.hpp"
 
+#include <format>
+
 namespace usher {
 namespace {
 
@@ -39,8 +41,8 @@ std::optional<OrderNumber> OrderNumber::parse(std::string_view text) {
 }
 
 std::string OrderNumber::text() const {
-  std::string digits = std::to_string(std::uint64_t{second} * fractions_per_second + fraction);
-  digits.insert(0, order_number_digits - digits.size(), '0');
+  std::string digits = std::format(
+      "{:0{}}", std::uint64_t{second} * fractions_per_second + fraction, order_number_digits);
   return digits.insert(order_number_digits / 2, 1, '-');
 }
 

@@ -166,7 +166,7 @@ void observe_dispute(OrderChange& change, Dispute report) {
   const bool is_appeal =
       report.status == Dispute::Status::open && (was_lost || report.is_under_appeal.has_value());
   report.is_under_appeal.reset();
-  // Release 0.3.0 may have to read a payment without books, and it knows no appeals.
+  // An appeal is recorded only once the payment has books.
   if (!change.payment().books && was_lost && is_appeal) return;
   if (change.payment().books &&
       (is_appeal || (was_lost && report.status == Dispute::Status::lost))) {

@@ -238,7 +238,7 @@ Answered<void> AllocationBatch::plan_join(const Allocator::JoinList& join) {
   if (list.place_for(join.buyer, inventory).offer) return {};
   if (auto within = inventory.check_limit(join.buyer, join.quantity); !within) return within;
   Waiter::Wish wish{inventory.id(), join.buyer, std::nullopt, join.quantity, list.next_rank()};
-  if (all_nodes_read_release_0_4()) wish.joined_at = now_;
+  wish.joined_at = now_;
   if (!join.category.empty()) {
     const auto category = inventory.category_named(join.category);
     if (!category) return std::unexpected(category.error());
@@ -328,8 +328,7 @@ void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
   const Show::State& show = inventory.show();
   Ticket::ReserveResale wanted{hold.order, hold.buyer,
                                std::min(now_ + hold.hold_ms, show.trade_ends_at())};
-  if (all_nodes_read_release_0_4())
-    wanted.category = show.categories.at(ticket.state->seat.category).name;
+  wanted.category = show.categories.at(ticket.state->seat.category).name;
   if (show.details.tax) wanted.tax_rate = show.details.tax->rate;
   if (hold.counting && !hold.counting->pool.text.empty() && all_nodes_read_release_0_6())
     wanted.pool = hold.counting->pool;
@@ -432,7 +431,7 @@ void AllocationBatch::complete_at_once(const Placement& placement, const Allocat
   const Inventory& inventory = stock_->inventory;
   const OrderId& id = placement.order;
   Order::StartPayment payment{PaymentId{id.bytes()}, placement.buyer, {}};
-  if (all_nodes_read_release_0_4()) payment.books = Books{};
+  payment.books = Books{};
   if (hold.test_mode) payment.terms.mode = *hold.test_mode;
   if (counter) {
     payment.terms.mode = counter->mode;

@@ -1,6 +1,7 @@
 #include "actors/market/shows/allocation/allocation_check.hpp"
 
 #include <algorithm>
+#include <format>
 #include <limits>
 #include <map>
 
@@ -43,9 +44,8 @@ bool has_come_back(const Order::State& order, const TicketId& id, const Ticket::
 void report_excess(const LimitUses& uses, const std::string& kind, const ReplayReport& report) {
   for (const auto& [key, use] : uses)
     if (use.tickets > use.limit)
-      report("P10: show " + key.first.hex() + ": " + kind + " " + key.second + " has " +
-             std::to_string(use.tickets) + " tickets, over the limit of " +
-             std::to_string(use.limit));
+      report(std::format("P10: show {}: {} {} has {} tickets, over the limit of {}",
+                         key.first.hex(), kind, key.second, use.tickets, use.limit));
 }
 
 }  // namespace

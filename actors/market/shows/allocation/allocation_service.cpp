@@ -7,7 +7,6 @@
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/options.hpp"
 #include "actors/market/core/rows.hpp"
-#include "actors/market/core/upgrade.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
@@ -96,36 +95,28 @@ AllocationService::AllocationService(RemoteQueries& queries, std::size_t live_or
 
 Task<Seen<Allocator>> AllocationService::allocate(ShowId show, Allocator::Command command,
                                                   TimeMs deadline) const {
-  auto* hold = std::get_if<Allocator::Hold>(&command);
-  // Orders go on during an upgrade.
-  if (hold && hold->test_mode && !all_nodes_read(command)) hold->test_mode.reset();
-  if (!all_nodes_read_shows() || !all_nodes_read(command))
-    return answered<Seen<Allocator>>(awaits_upgrade());
-  if (hold) {
+  if (auto* hold = std::get_if<Allocator::Hold>(&command)) {
+    // Orders go on during an upgrade.
+    if (hold->test_mode && !all_nodes_read(command)) hold->test_mode.reset();
     hold->live_orders_max = live_orders_max_;
-    if (unpaid_places_max_ != 0 && all_nodes_read_release_0_4())
-      hold->unpaid_places_max = unpaid_places_max_;
+    if (unpaid_places_max_ != 0) hold->unpaid_places_max = unpaid_places_max_;
   }
   return ask_aggregate<Allocator>(queries_.door(), {show}, std::move(command),
                                   {deadline, std::nullopt});
 }
 
 Task<std::vector<ShowId>> AllocationService::sold_out_among(std::vector<ShowId> shows) const {
-  if (shows.empty() || !all_nodes_read_release_0_4())
-    return answered<std::vector<ShowId>>(std::vector<ShowId>{});
+  if (shows.empty()) return answered<std::vector<ShowId>>(std::vector<ShowId>{});
   std::sort(shows.begin(), shows.end());
   return rows_only(
       read_list(queries_, queries_.runtime(), allocation_query::SoldOutShows{std::move(shows)}));
 }
 
 Task<std::vector<TicketRow>> AllocationService::resales_of(ShowId id) const {
-  if (!all_nodes_read_release_0_4())
-    return answered<std::vector<TicketRow>>(std::vector<TicketRow>{});
   return rows_only(read_list(queries_, queries_.runtime(), allocation_query::Resales{id}));
 }
 
 Task<Page<ShowId>> AllocationService::shows_awaited_by(UserId buyer, PageRequest page) const {
-  if (!all_nodes_read_release_0_4()) return answered<Page<ShowId>>(Page<ShowId>{});
   return read_list(queries_, queries_.runtime(),
                    allocation_query::AwaitedShows{std::move(buyer), std::move(page)});
 }

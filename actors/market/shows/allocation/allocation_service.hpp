@@ -20,7 +20,7 @@ class AllocationService {
 
   Task<Seen<Allocator>> allocate(ShowId show, Allocator::Command command, TimeMs deadline) const;
 
-  // These start no allocator, and find nothing below cluster version 13.
+  // These start no allocator.
   Task<std::vector<ShowId>> sold_out_among(std::vector<ShowId> shows) const;
   // The tickets that their holders offer, by place.
   static constexpr std::size_t resales_max = 1'000;

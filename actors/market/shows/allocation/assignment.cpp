@@ -37,7 +37,7 @@ Answered<void> ClearingBatch::assign(const Allocator::Assign& wanted) {
   if (changes_owner) stage(id, Order::Assign{wanted.to});
   if (correction) {
     Order::SetContact set{correction->contact};
-    if (all_nodes_read_release_0_5()) set.may_reissue = true;
+    set.may_reissue = true;
     stage(id, set);
   }
   for (const TicketId& each : held) {

@@ -89,7 +89,7 @@ void ClearingBatch::include_other_orders() {
       include(link.to);
     }
   }
-  acquire_then(&ClearingBatch::include_missed_notices);
+  acquire_then(&ClearingBatch::clear_and_commit);
 }
 
 void ClearingBatch::clear_and_commit() {
@@ -108,7 +108,6 @@ void ClearingBatch::clear_and_commit() {
       return Seen<Allocator>{transaction_.seen<Order>(id).version, std::move(answer)};
     }));
   }
-  stage_missed_notices();
   transaction_.commit(std::exchange(done_, {}));
 }
 

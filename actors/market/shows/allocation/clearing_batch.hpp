@@ -7,12 +7,10 @@
 // locks.
 #pragma once
 
-#include <map>
 #include <optional>
 #include <set>
 #include <vector>
 
-#include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/shows/allocation/allocation_batch.hpp"
 
 namespace usher {
@@ -27,7 +25,6 @@ class ClearingBatch {
   ClearingBatch(Transaction::Site site, ShowId clearer, Stock* stock,
                 std::vector<Request>& requests)
       : runtime_(*site.runtime),
-        coordinator_(site.coordinator),
         transaction_(std::move(site)),
         clearer_(clearer),
         stock_(stock),
@@ -41,9 +38,6 @@ class ClearingBatch {
  private:
   using OrderState = std::shared_ptr<const Order::State>;
   using TicketState = std::shared_ptr<const Ticket::State>;
-
-  // What the holders of orders without books were not told.
-  using MissedMail = std::map<MailId, Mail::Queue>;
 
   void include(const OrderId& id);
   void acquire_then(void (ClearingBatch::*step)());
@@ -66,10 +60,6 @@ class ClearingBatch {
   void pass_on_proceeds(const TicketId& id);
   void restrict(const TicketId& id);
 
-  // These two are in missed_notices.cpp.
-  void include_missed_notices();
-  void stage_missed_notices();
-
   // These two are in seat_moves.cpp.
   [[nodiscard]] Answered<void> move_seats(const Allocator::Move& wanted);
   void exchange(const OrderId& id, const SeatMove& move, const Inventory::Pick& pick, CodeId code);
@@ -88,7 +78,6 @@ class ClearingBatch {
   void stage(const TicketId& id, const Ticket::Command& command);
 
   const Runtime& runtime_;
-  caf::event_based_actor* coordinator_;
   Transaction transaction_;
   const ShowId clearer_;
   Stock* stock_;
@@ -97,7 +86,6 @@ class ClearingBatch {
   TimeMs now_ = 0;
   std::set<TicketId> tickets_;
   std::set<OrderId> orders_;
-  MissedMail missed_;
 };
 
 }  // namespace usher

@@ -71,7 +71,7 @@ void AllocationBatch::follow_tickets() {
 
 void AllocationBatch::plan_progress() {
   const Inventory& inventory = stock_->inventory;
-  if (!inventory.show().was_published || !all_nodes_read_release_0_4()) return;
+  if (!inventory.show().was_published) return;
   SaleProgress::State progress = stock_->progress;
   progress.is_sold_out = inventory.is_sold_out();
   if (ends_follow_up_) progress.followed_up_at = stock_->follow_up.at;

@@ -4,9 +4,9 @@
 #include <map>
 #include <utility>
 
-#include "actors/market/core/unpaid_limit.hpp"
 #include "actors/market/shows/allocation/order_terms.hpp"
 #include "actors/market/shows/local_time.hpp"
+#include "actors/market/tickets/buyer_limit.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {

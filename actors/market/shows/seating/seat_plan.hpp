@@ -81,7 +81,7 @@ struct SeatPlan {
   }
 };
 
-// The stored form. A plan with places or areas needs cluster version 14.
+// The stored form.
 [[nodiscard]] std::string encode_plan(const SeatPlan& plan);
 [[nodiscard]] std::optional<SeatPlan> decode_plan(std::string_view bytes);
 
