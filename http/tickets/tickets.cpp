@@ -212,8 +212,9 @@ Version version_in(const RequestKey::AnyId& bytes) {
 // next try is made on the newest version, and remembered by itself; so is one that names another
 // version than a request before it, which was refused.
 // The edit's own refusal is given as a value, because the caller looks at its reason.
-RouteTask<Answered<Seen<Ticket>>> edit_once(Context& context, std::string key, TicketId id,
-                                            Ticket::Edit edit, std::optional<Version> if_version) {
+RouteTask<Answered<Seen<Ticket>>> edit_once(Context& context, const Request& request,
+                                            std::string key, TicketId id, Ticket::Edit edit,
+                                            std::optional<Version> if_version) {
   Market& market = context.market;
   const Ticket::Listing wanted{edit.editor, edit.title, edit.price};
   const Parts parts{id.hex(), edit.title, to_decimal(edit.price, context.options.currency())};
@@ -276,7 +277,7 @@ Reply put_ticket(Context& context, const Request& request, const JsonValue& body
                            .if_version = version ? *version : std::optional{never}};
   Answered<Seen<Ticket>> ticket;
   if (key)
-    ticket = co_await edit_once(context, *key, id, std::move(edit), options.if_version);
+    ticket = co_await edit_once(context, request, *key, id, std::move(edit), options.if_version);
   else
     ticket = co_await attempt(context.market.tickets.ask(id, std::move(edit), options));
   if (!ticket && may_be_repeat && is(ticket.error(), Rejection::stale_version))
