@@ -3,13 +3,14 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
 #include <ctime>
+#include <format>
 #include <fstream>
 #include <memory>
 #include <nlohmann/json.hpp>
 #include <vector>
 
+#include "actors/cluster/membership/greeting.hpp"
 #include "actors/cluster/membership/membership.hpp"
 #include "actors/cluster/membership/small_file.hpp"
 #include "actors/market/core/codec.hpp"
@@ -175,9 +176,9 @@ int verify(const std::filesystem::path& data, const std::filesystem::path& again
 }
 
 int rebuild(const std::filesystem::path& data) {
-  // Snapshots are sent to other nodes, which may still run 0.4.0. Older forms would drop fields.
+  // Snapshots are sent to other nodes, which may still run the previous release.
   if (const auto membership = read_membership(data).value_or(std::nullopt))
-    cluster_version = std::max(membership->standing.version, version_of_release_0_4);
+    cluster_version = std::max(membership->standing.version, link_version_min);
   if (const int status = rebuild_directory<TicketShop>(data); status != 0) return status;
   std::error_code failed;
   std::filesystem::remove_all(totals_folder(data), failed);
@@ -277,19 +278,14 @@ int list_backups(const std::filesystem::path& backups, bool json) {
     return print_only(all.dump(2) + "\n");
   }
   if (found->empty()) return print_only("no backups in " + backups.string() + "\n");
-  char line[96];
-  std::snprintf(line, sizeof line, "%6s  %-20s  %-8s  %16s  %16s\n", "number", "taken", "shop",
-                "events", "bytes");
-  std::string text = line;
+  constexpr std::string_view row = "{:>6}  {:<20}  {:<8}  {:>16}  {:>16}\n";
+  std::string text = std::format(row, "number", "taken", "shop", "events", "bytes");
   for (const auto& info : *found) {
     if (info.is_whole)
-      std::snprintf(line, sizeof line, "%6u  %-20s  %-8s  %16s  %16s\n", info.number,
-                    utc(info.taken_s).c_str(), shop_of(info).c_str(), grouped(info.records).c_str(),
-                    grouped(info.bytes).c_str());
+      text += std::format(row, info.number, utc(info.taken_s), shop_of(info), grouped(info.records),
+                          grouped(info.bytes));
     else
-      std::snprintf(line, sizeof line, "%6u  damaged: a file is missing or truncated\n",
-                    info.number);
-    text += line;
+      text += std::format("{:>6}  damaged: a file is missing or truncated\n", info.number);
   }
   return print_only(text);
 }

@@ -113,15 +113,15 @@ class ClusterPart {
   [[nodiscard]] Cluster members() const;
   [[nodiscard]] const std::shared_ptr<consensus::ConsensusCore>& core() const { return core_; }
 
-  // To be called now and then, by one thread: starts the node as soon as the cluster is founded,
-  // says when it takes part, and keeps what was seen of the others. `node`: start(), listener(),
-  // runtime().
+  // To be called now and then, by one thread: starts the node as soon as the cluster is founded and
+  // has a supported version, says when it takes part, and keeps what was seen of the others.
+  // `node`: start(), listener(), runtime().
   template <class Node>
   void look_after(Node& node) {
     keep_past();
     note_majority(node.runtime());
-    let_go_of_leavers(node.runtime());
-    if (!has_started_ && links_->is_founded() && begin_start(node.runtime())) {
+    log_removal();
+    if (!has_started_ && may_start() && begin_start(node.runtime())) {
       node.start();
       links_->listen(node.listener());
     }
@@ -166,7 +166,6 @@ class ClusterPart {
   void catch_up(const Runtime& runtime, std::uint64_t cuts) const;
   void tell_when_joined(const Runtime& runtime);
   static void know_lag(const Runtime& runtime);
-  void speak_for_itself(const Runtime& runtime);
   void tend_metadata(const Runtime& runtime);
   void share_report(const Journal& journal);
   void note_majority(const Runtime& runtime);
@@ -176,9 +175,12 @@ class ClusterPart {
   [[nodiscard]] std::optional<std::string> why_not_change(const NodeChange& change) const;
   [[nodiscard]] std::expected<std::string, std::string> force_bootstrap(std::string loss,
                                                                         bool accepts_loss);
+  // nullopt also before the cluster is founded. Any thread.
+  [[nodiscard]] std::optional<std::string> awaits_upgrade_because() const;
+  [[nodiscard]] bool may_start();
   [[nodiscard]] bool begin_start(const Runtime& runtime);  // false: it has failed
   void keep_past();
-  void let_go_of_leavers(const Runtime& runtime);
+  void log_removal();
   // By number - 1.
   [[nodiscard]] std::vector<std::size_t> votes_in_all() const;  // in how many shards
   bool has(const std::expected<void, std::string>& kept);
@@ -187,14 +189,14 @@ class ClusterPart {
   NodeNumber self_ = 0;
   NodeNumber first_nodes_ = 0;  // how many
   std::uint16_t version_ = 0;   // that this node speaks
-  std::string name_, zone_;
+  std::string name_;
   Settings settings_;
   std::shared_ptr<consensus::ConsensusCore> core_;
   bool has_started_ = false;
   std::uint64_t told_ = 0;  // the log, that it takes part: as Joined::whole
   bool is_removal_told_ = false;
+  bool is_upgrade_wait_told_ = false;
   bool were_most_there_ = false;                                       // at the last look
-  std::atomic<bool> is_speaking_{false};                               // for itself
   std::atomic<std::int64_t> had_majority_us_{steady_us_of_machine()};  // last; or it has begun then
   std::mutex forcing_;
   std::atomic<bool> is_forced_{false};

@@ -16,10 +16,6 @@ namespace usher {
 // that came later (roles.hpp). 0: none, or not known.
 using NodeNumber = std::uint16_t;
 
-// Of what nodes say to each other (actors/cluster/membership/greeting.hpp). Who speaks less reads
-// no ask that says whose request it is for.
-inline constexpr std::uint16_t link_version_of_traces = 4;
-
 inline constexpr std::size_t frame_bytes_max = 16 << 20;  // an append of the journal fits in it
 
 // Each kind has a bound of its own for what waits to be sent, so that none of them starves another.

@@ -7,6 +7,7 @@
 #include <thread>
 #include <utility>
 
+#include "actors/cluster/membership/greeting.hpp"
 #include "base/hex.hpp"
 #include "cli/cluster/asking.hpp"
 #include "cli/cluster/goal.hpp"
@@ -59,7 +60,6 @@ std::string replica_set_text(const Json& shard) {
 
 // One line for each range of shards that are in the same state.
 std::string text_of_placement(const Json& status) {
-  if (!status.contains("replicas")) return {};  // an older node
   const Json& replicas = status.at("replicas");
   const Json& shards = status.at("placement");
   std::string text = "replicas: " + (replicas.is_number() ? replicas.dump() : "all");
@@ -128,6 +128,9 @@ std::string text_of_cluster(const Json& status) {
     text +=
         "NO MAJORITY: this node cannot serve until it reaches more nodes. If they are permanently "
         "lost, run `usher cluster force`\n";
+  if (status.contains("hasMajority"))  // the cluster is bootstrapped
+    if (const auto why = why_cluster_too_old(status.at("version").get<std::uint16_t>()))
+      text += *why + "\n";
   return text;
 }
 

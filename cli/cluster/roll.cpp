@@ -13,7 +13,6 @@
 #include <thread>
 #include <utility>
 
-#include "actors/cluster/membership/greeting.hpp"
 #include "cli/cluster/asking.hpp"
 #include "cli/cluster/wholeness.hpp"
 #include "cli/commands.hpp"
@@ -77,11 +76,6 @@ class Roll {
                     ": no node has this or a higher number");
     if (seen_.nodes.size() < 3)
       say("warning: with fewer than three nodes, each restart interrupts the service\n");
-    if (seen_.version < link_version_of_views)
-      say("warning: links between other nodes cannot be checked while the cluster version is "
-          "below " +
-          std::to_string(link_version_of_views) +
-          ": run `usher cluster status` against each node\n");
     say("checking that a node can be stopped safely\n");
     if (!wait_until_whole(Steady::now() + milliseconds{rolling_.wait_ms_max}, nullptr))
       return give_up(rolling_.from, complaint_);

@@ -1,6 +1,7 @@
 #include "cli/cluster/wholeness.hpp"
 
 #include <algorithm>
+#include <format>
 #include <nlohmann/json.hpp>
 
 #include "base/host_port.hpp"
@@ -30,9 +31,7 @@ std::string missing_replicas(const ClusterSeen& seen) {
   if (seen.under_replicated > 0)
     return std::to_string(seen.under_replicated) + " shards are under-replicated";
   for (const NodeSeen& node : seen.nodes)
-    if (node.behind > 0)
-      return "node " + std::to_string(node.number) + " lacks " + std::to_string(node.behind) +
-             " records";
+    if (node.behind > 0) return std::format("node {} lacks {} records", node.number, node.behind);
   return {};
 }
 
@@ -49,7 +48,6 @@ std::optional<ClusterSeen> cluster_in(const std::string& json) {
            node.value("waitingFor", std::vector<std::uint64_t>{}), node.value("assigned", 0u),
            node.value("holds", 0u), node.value("behind", std::uint64_t{0})});
     seen.asked = all.value("node", 0u);
-    seen.version = all.value("version", 0u);
     seen.leaders = all.value("leaders", seen.leaders);
     seen.broken_links = all.value("brokenLinks", seen.broken_links);
     seen.is_placed = all.value("isPlaced", false);

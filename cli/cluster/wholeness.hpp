@@ -33,9 +33,8 @@ struct ClusterSeen {
   std::uint64_t without_leader = 0;  // shards
   std::vector<NodeSeen> nodes;
   std::uint64_t asked = 0;                  // the node that shows it
-  std::vector<std::uint64_t> leaders = {};  // by shard; an older node names none
+  std::vector<std::uint64_t> leaders = {};  // by shard
   std::vector<std::pair<std::uint64_t, std::uint64_t>> broken_links = {};
-  std::uint64_t version = 0;  // of the protocol that the whole cluster uses
   // Each shard has its own nodes, so the nodes' totals cannot be compared.
   bool is_placed = false;
   std::uint64_t moving = 0, under_replicated = 0;  // shards

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <format>
 #include <random>
 #include <set>
 #include <thread>
@@ -147,12 +148,11 @@ std::expected<Membership, std::string> membership_of(const fs::path& data, const
   const bool is_free = (*stored)->standing.phase == Phase::unfounded;
   if (!is_free && ((*stored)->cluster != name || (*stored)->node != self ||
                    (*stored)->standing.stores.size() != nodes))
-    return std::unexpected(
-        "this data directory belongs to node " + std::to_string((*stored)->node) + " of " +
-        std::to_string((*stored)->standing.stores.size()) + " of the cluster " +
-        (*stored)->cluster + ", but [cluster] configures node " + std::to_string(self) + " of " +
-        std::to_string(nodes) + " of " + name +
-        ". cluster.first_nodes must keep listing the initial nodes, even after membership changes");
+    return std::unexpected(std::format(
+        "this data directory belongs to node {} of {} of the cluster {}, but [cluster] configures "
+        "node {} of {} of {}. cluster.first_nodes must keep listing the initial nodes, even after "
+        "membership changes",
+        (*stored)->node, (*stored)->standing.stores.size(), (*stored)->cluster, self, nodes, name));
   membership.standing = (*stored)->standing;
   return membership;
 }
@@ -270,10 +270,10 @@ std::vector<ClusterFault> faults_of(const ClusterOptions& cluster, const fs::pat
   std::vector<ClusterFault> faults;
   if (!cluster.is_on()) return faults;
   if (version_of(cluster) < link_version_min || version_of(cluster) > newest_link_version())
-    faults.push_back({"version_max", std::to_string(cluster.version_max),
-                      "this release supports protocol versions " +
-                          std::to_string(link_version_min) + " to " +
-                          std::to_string(newest_link_version()) + "; 0 selects the newest"});
+    faults.push_back(
+        {"version_max", std::to_string(cluster.version_max),
+         std::format("this release supports protocol versions {} to {}; 0 selects the newest",
+                     link_version_min, newest_link_version())});
   if (cluster.replicas && *cluster.replicas != replicas_all && *cluster.replicas < replicas_min)
     faults.push_back({"replicas", std::to_string(*cluster.replicas), "at least 3, or all"});
   if (!is_zone_name(cluster.zone))
@@ -325,10 +325,11 @@ std::optional<std::string> why_not_alone(const fs::path& data) {
   const auto stored = read_membership(data);
   if (!stored) return stored.error();
   if (!*stored || (*stored)->standing.phase == Phase::unfounded) return std::nullopt;
-  return "this data directory belongs to node " + std::to_string((*stored)->node) +
-         " of the cluster " + (*stored)->cluster +
-         ": start it with that cluster's settings. A standalone node would accept writes that its "
-         "peers never see. To leave the cluster, restore a backup into a new directory";
+  return std::format(
+      "this data directory belongs to node {} of the cluster {}: start it with that cluster's "
+      "settings. A standalone node would accept writes that its peers never see. To leave the "
+      "cluster, restore a backup into a new directory",
+      (*stored)->node, (*stored)->cluster);
 }
 
 std::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
@@ -363,7 +364,6 @@ std::expected<std::unique_ptr<ClusterPart>, std::string> ClusterPart::open(
   part->data_ = data;
   part->backups_ = cluster.backups;
   part->name_ = cluster.name;
-  part->zone_ = cluster.zone;
   part->supports_partial_ = cluster.supports_partial;
   part->comparison_.emplace(cluster.compare_every_ms);
   // Before anybody hears of this store.
@@ -471,7 +471,6 @@ bool ClusterPart::begin_start(const Runtime& runtime) {
   stores.replicas = [links = links_.get()] { return replicas_of(links->standing()); };
   stores.placement = [links = links_.get()] { return placement_map_of(links->standing()); };
   stores.homes = [links = links_.get()] { return links->standing().leads.homes; };
-  stores.version = [] { return cluster_version.load(); };
   stores.busy = [this] { return processor_use_.percent(); };
   stores.keep_past = [this](const StorePast& newer) {
     const std::lock_guard lock{mutex_};
@@ -509,16 +508,6 @@ void ClusterPart::know_lag(const Runtime& runtime) {
   (void)runtime.freshness.is_within(lag_ms_wanted, runtime.forwarding->steady_ms(), runtime.fence);
 }
 
-void ClusterPart::speak_for_itself(const Runtime& runtime) {
-  if (is_speaking_) return;
-  const bool has_all_votes = votes_in_all()[self_ - 1u] >= runtime.journal.shard_count();
-  auto change =
-      own_change(links_->standing(), {self_, zone_, has_all_votes, links_->are_connected()});
-  if (!change) return;
-  is_speaking_ = true;
-  links_->change(*std::move(change), [this](const auto&) { is_speaking_ = false; });
-}
-
 // Most nodes may be there, and yet not most of those who vote: one of them has a new disk.
 void ClusterPart::note_majority(const Runtime& runtime) {
   const bool are_most_there = !links_->not_joined_because();
@@ -550,14 +539,9 @@ void ClusterPart::stand_aside_if_damaged(const Journal& journal) {
   has_failed_.store(true);
 }
 
-// Who stays says so when none of its shards counts a leaving node any more.
-void ClusterPart::let_go_of_leavers(const Runtime& runtime) {
+void ClusterPart::log_removal() {
   if (links_->is_removed() && !std::exchange(is_removal_told_, true))
     log::warn(words_for_removed(self_) + ". Exiting");
-  if (!has_started_ || cluster_version >= link_version_of_metadata_log) return;
-  for (const NodeNumber node :
-       to_let_go(links_->standing(), self_, runtime.journal.store(), runtime.journal.shard_count()))
-    links_->let_go(node);
 }
 
 std::vector<std::size_t> ClusterPart::votes_in_all() const {

@@ -55,13 +55,13 @@ void ClusterPart::tend_metadata(const Runtime& runtime) {
   links_->note_shards(runtime.directory.view(), runtime.leaders[metadata_shard].load());
   const ClusterFacts facts = links_->facts();
   const Standing standing = links_->standing();
-  if (standing.version < link_version_of_metadata_log) return speak_for_itself(runtime);
   if (auto committed = metadata_.step(runtime, standing, facts, links_->take_proposals()))
     links_->adopt(*std::move(committed));
 }
 
 std::optional<std::string> ClusterPart::why_not_change(const NodeChange& change) const {
   using Kind = NodeChange::What;
+  if (auto why = awaits_upgrade_because()) return why;
   const Standing standing = links_->standing();
   const std::vector<bool> are_there = links_->are_connected();
   const NodeNumber node = change.node;

@@ -1,5 +1,6 @@
 // `usher cluster force` on the running node; forcing.hpp has the rest.
 #include <algorithm>
+#include <format>
 
 #include "actors/cluster/membership/membership.hpp"
 #include "actors/cluster/membership/shard_members.hpp"
@@ -20,9 +21,9 @@ constexpr std::int64_t alone_seconds_min = 10;
 
 std::string what_may_be_lost(NodeNumber self, const Journal& journal) {
   const std::string newest = ", the newest from " + http::iso_time(journal.newest_stamp() / 1'000);
-  return name_of(self) + " has " + std::to_string(journal.feed_end()) + " records" +
-         (journal.feed_end() > 0 ? newest : "") +
-         ". Any later writes that other nodes acknowledged will be lost";
+  return std::format(
+      "{} has {} records{}. Any later writes that other nodes acknowledged will be lost",
+      name_of(self), journal.feed_end(), journal.feed_end() > 0 ? newest : "");
 }
 
 }  // namespace
@@ -36,12 +37,11 @@ std::optional<std::string> ClusterPart::why_not_force(const Runtime& runtime) co
   if (const NodeNumber other = node_with_quorum(standing, links_->views());
       other != 0 && other != self_ && !is_majority(standing, are_there))
     return name_of(other) + " still reaches a quorum: repair this node's links instead";
-  if (standing.version < link_version_of_placement)
-    return "the cluster was not upgraded to version " + std::to_string(link_version_of_placement) +
-           ": back up this node and restore the backup on all nodes";
+  if (auto why = awaits_upgrade_because()) return why;
   if (steady_us_of_machine() - had_majority_us_ < alone_seconds_min * 1'000'000)
-    return "the other nodes may reconnect: retry when they have been unreachable for " +
-           std::to_string(alone_seconds_min) + " seconds";
+    return std::format(
+        "the other nodes may reconnect: retry when they have been unreachable for {} seconds",
+        alone_seconds_min);
   if (needs_collecting(runtime)) return std::nullopt;  // it takes the others' data too
   const std::lock_guard lock{mutex_};
   if (shown_.empty()) return "this node is still starting: retry shortly";

@@ -1,4 +1,5 @@
 // Whether this node can serve, and which shards it has to do without.
+#include <format>
 #include <utility>
 
 #include "actors/cluster/membership/shard_members.hpp"
@@ -30,6 +31,20 @@ void ClusterPart::watch_outages(const Runtime& runtime) {
     log::info("every shard has a leader again");
 }
 
+std::optional<std::string> ClusterPart::awaits_upgrade_because() const {
+  const Standing standing = links_->standing();
+  return standing.phase == Phase::founded ? why_cluster_too_old(standing.version) : std::nullopt;
+}
+
+// Until its runtime starts, a node leads no shard, votes in none, and exchanges no requests. The
+// links run meanwhile, and raise the version when all nodes are connected.
+bool ClusterPart::may_start() {
+  if (!links_->is_founded()) return false;
+  const auto why = awaits_upgrade_because();
+  if (why && !std::exchange(is_upgrade_wait_told_, true)) log::warn(*why);
+  return !why;
+}
+
 std::optional<std::string> ClusterPart::not_ready_because(const Runtime& runtime) const {
   const std::uint64_t now = links_->cuts() + 1;
   const auto missing = shards_without_leader(runtime);
@@ -40,9 +55,11 @@ std::optional<std::string> ClusterPart::not_ready_because(const Runtime& runtime
   const bool serves_a_part =
       down > 0 && std::cmp_less(missing, runtime.leaders.size()) && !links_->is_removed();
   if (auto why = links_->not_joined_because(); why && !serves_a_part) return why;
+  if (auto why = awaits_upgrade_because()) return why;
   if (const NodeNumber missed = runtime.gauges.missed_node; missed != 0 && missing > 0)
-    return "This node can't reach " + name_of(missed) +
-           ", although its peers can, and has no leader for " + std::to_string(missing) + " shards";
+    return std::format(
+        "This node can't reach {}, although its peers can, and has no leader for {} shards",
+        name_of(missed), missing);
   if (runtime.gauges.is_disk_in_the_way) return "The disk of this node is slow or unresponsive";
   if (std::cmp_equal(missing, runtime.leaders.size()))
     if (const NodeNumber needed = missing_second(links_->standing(), links_->are_connected()))

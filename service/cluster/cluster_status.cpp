@@ -41,16 +41,6 @@ void write_nodes(JsonWriter& json, std::string_view key, ReplicaSet nodes) {
   json.key(key).array(nodes_in(nodes), [](JsonWriter& out, NodeNumber node) { out.value(node); });
 }
 
-// The voters that still have to confirm the removal of a leaving node.
-ReplicaSet awaited_by(const Placement& leaving, const Standing& standing,
-                      const ClusterFacts& facts) {
-  if (standing.layout.revision > 0) return removal_awaits(standing, facts, leaving.node);
-  ReplicaSet awaited;
-  for (NodeNumber node = 1; node <= nodes_max; ++node)
-    awaited.set(node, stays(standing, node) && !has_let_go(leaving, node));
-  return awaited;
-}
-
 // How far a node is with the shards that it should hold.
 struct NodeShare {
   std::size_t assigned = 0;
@@ -207,7 +197,7 @@ std::string ClusterPart::status(const Runtime& runtime) const {
         .field("behind", is_placed ? share.records_behind : entries_behind);
     write_storage(json, place.node, share, standing, facts);
     if (place.role == Role::leaving)
-      write_nodes(json, "waitingFor", awaited_by(place, standing, facts));
+      write_nodes(json, "waitingFor", removal_awaits(standing, facts, place.node));
     json.field("starts", starts[i]).field("version", versions[i]);
     json.key("otherSettings").begin_object();
     for (const auto& [name, value] :

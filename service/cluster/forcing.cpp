@@ -1,5 +1,8 @@
 #include "service/cluster/forcing.hpp"
 
+#include <algorithm>
+
+#include "actors/cluster/membership/greeting.hpp"
 #include "actors/cluster/membership/membership.hpp"
 #include "actors/cluster/membership/past_file.hpp"
 #include "actors/cluster/membership/shard_members.hpp"
@@ -27,7 +30,7 @@ std::expected<void, std::string> be_only_member(Store& store, const Membership& 
 std::expected<void, std::string> finish_forcing(const std::filesystem::path& data,
                                                 const RocksdbOptions& options,
                                                 const RocksdbStore::Begin& begin) {
-  const auto forced = read_membership(data, Belonging::forced);
+  auto forced = read_membership(data, Belonging::forced);
   if (!forced) return std::unexpected(forced.error());
   if (!*forced) return {};
   if (auto moved = RocksdbStore::replace(data, salvaged_store(data)); !moved) return moved;
@@ -35,7 +38,11 @@ std::expected<void, std::string> finish_forcing(const std::filesystem::path& dat
   if (!store) return std::unexpected(store.error());
   log::warn("this node was forced: starting a new cluster and history from its data",
             {{"node", (*forced)->node}});
-  cluster_version = (*forced)->standing.version;  // older programs may join it
+  // An old release may have written the note. Its lost peers never connect, so the version could
+  // not rise later. Nodes of the previous release may still join.
+  Standing& standing = (*forced)->standing;
+  standing.version = std::max(standing.version, link_version_min);
+  cluster_version = standing.version;
   // The note goes last, and before anything is said in the new cluster: all else may be done twice.
   return begin(**store)
       .and_then([&] { return be_only_member(**store, **forced); })

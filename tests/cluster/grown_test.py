@@ -207,14 +207,6 @@ class Links(Case):
 
 
 class Commands(Case):
-    def test_roll_warns_when_the_cluster_version_hides_links(self):
-        one, = self.nodes(1)
-        one.settings["cluster.version_max"] = 11
-        one.start()
-        eventually(one.is_ready)
-        rolled = one.cluster("roll", "--wait", "1s", "--", "false", "{node}")
-        self.expect(rolled, 1, "links between other nodes cannot be checked")
-
     def test_a_replacement_can_be_repeated_after_a_restart(self):
         one, two, three = self.grown()
         three.kill()

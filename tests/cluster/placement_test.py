@@ -11,6 +11,7 @@ from checksum import crc32c
 from tiers import long_only
 
 SHARDS = 12
+FORMER_VERSION = 14
 WAIT = ("--wait", "1m")
 
 
@@ -83,10 +84,10 @@ class PlacementCase(Case):
 
 
 def start_former(node):
-    """Without USHER_FORMER, this program at protocol version 11 stands in for 0.2.0."""
-    node.settings["cluster.version_max"] = 11
+    """Without USHER_FORMER, this program at protocol version 14 stands in for 0.5.0."""
+    node.settings["cluster.version_max"] = FORMER_VERSION
     if former := os.environ.get("USHER_FORMER"):
-        node.program, node.config = former, ROOT / "tests/compat/releases/0.2.0/course.toml"
+        node.program, node.config = former, ROOT / "tests/compat/releases/0.5.0/course.toml"
     node.start()
 
 
@@ -101,15 +102,12 @@ def upgrade(node):
     start_current(node)
 
 
-def store_ballot(node, number, drained=None):
-    """Writes the cluster file of a node that stopped during a ballot, in the format of 0.2.0."""
+def store_version(node, version):
+    """Changes the cluster version in the file of a stopped node."""
     file = node.data / "cluster"
     lines = file.read_text().splitlines()[:-1]
-    assert lines[:3] == ["usher cluster 5", "version 11", "ballot 0"]
-    lines[2] = f"ballot {number}"
-    if drained:
-        store = lines[-1].split()[drained.number]
-        lines.append(f"place {drained.number} {number} {store} drained 0 - -")
+    assert lines[1].startswith("version ")
+    lines[1] = f"version {version}"
     text = "\n".join(lines) + "\n"
     file.write_text(f"{text}crc32c {crc32c(text.encode()):08x}\n")
 
@@ -119,8 +117,7 @@ class Upgrade(PlacementCase):
         nodes = self.prepared(3)
         for node in nodes:
             start_former(node)
-        eventually(lambda: all(node.sees_healthy(3) and node.status()["version"] == 11
-                               for node in nodes))
+        eventually(lambda: all(node.sees_healthy(3) for node in nodes))
         return nodes, [nodes[0].offer() for _ in range(10)]
 
     def upgraded_but_for_a_lost_node(self):
@@ -130,32 +127,35 @@ class Upgrade(PlacementCase):
         for node in (one, two):
             upgrade(node)
             eventually(node.is_ready)
-        self.assertEqual(one.status()["version"], 11)
+        self.assertEqual(one.status()["version"], FORMER_VERSION)
         return one, two, three, tickets
 
-    @long_only
-    def test_a_cluster_that_stopped_during_two_ballots_opens_and_upgrades(self):
-        nodes, tickets = self.former_cluster()
-        one, two, three = nodes
-        kill(*nodes)
-        store_ballot(one, 17, drained=three)  # only this node has stored the change
-        store_ballot(two, 34)  # and this one has begun the next ballot
-        start_current(one)
-        start_current(two)
-        start_former(three)
-        eventually(lambda: all(node.is_ready() for node in nodes))
-        upgrade(three)
+    def test_a_cluster_below_the_oldest_version_serves_only_when_all_nodes_have_started(self):
+        nodes = one, two, three = self.prepared(3)
+        start(*nodes)
         settle(*nodes)
+        tickets = [one.offer() for _ in range(10)]
+        kill(*nodes)
         for node in nodes:
-            self.assertEqual(node.status()["nodes"][2]["state"], "drained")
-        self.expect(two.cluster("drain", 3, "--undo"), 0)
-        self.expect_tickets(three, tickets)
+            store_version(node, FORMER_VERSION - 1)
+        one.start()
+        two.start()
+        why = f"this release waits for version {FORMER_VERSION}"
+        eventually(lambda: why in one.hint() and why in two.hint())
+        self.expect(one.cluster("status"), 0, why)
+        self.expect(one.cluster("remove", 3), 1, why)
+        self.assertEqual(one.ask("GET", f"/api/tickets/{tickets[0]}")[0], 503)
+        self.assertEqual(one.status()["shardsWithoutLeader"], SHARDS)
+        three.start()
+        settle(*nodes)
+        self.expect_tickets(two, tickets)
 
     @long_only
     def test_an_upgrade_finishes_when_a_lost_node_is_removed(self):
         one, two, _, tickets = self.upgraded_but_for_a_lost_node()
         eventually(lambda: one.cluster("remove", 3)[0] == 0)
         settle(one, two)
+        eventually(lambda: one.status()["version"] > FORMER_VERSION)
         self.expect_tickets(two, tickets)
 
     @long_only
@@ -164,10 +164,11 @@ class Upgrade(PlacementCase):
         start_current(three)
         eventually(lambda: one.cluster("replace", 3)[0] == 0)
         settle(one, two, three)
+        eventually(lambda: one.status()["version"] > FORMER_VERSION)
         self.expect_tickets(three, tickets)
 
     def test_an_upgraded_cluster_keeps_all_replicas_until_it_is_switched_to_three(self):
-        nodes = one, two, _, four = self.prepared(3, joiners=1)
+        nodes = one, two, _, four = self.prepared(3, joiners=1, replicas="all")
         for node in nodes:
             start_former(node)
         eventually(lambda: one.cluster("add", four.proxy.address)[0] == 0)
@@ -175,8 +176,7 @@ class Upgrade(PlacementCase):
         with load(nodes) as tickets:
             for node in nodes:
                 if node is four:
-                    self.expect(one.cluster("replicas", 3), 1, "upgrade all nodes")
-                    self.expect(one.cluster("move", 5, "--to", 2), 0)  # still by ballot
+                    self.expect(one.cluster("move", 5, "--to", 2), 0)
                 upgrade(node)
                 eventually(node.is_ready)
             settle(*nodes)

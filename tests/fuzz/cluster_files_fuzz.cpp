@@ -3,13 +3,11 @@
 // line, which a fuzzer could not find; it is also tried as a whole file.
 #include <unistd.h>
 
-#include <algorithm>
 #include <cstdint>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 
-#include "actors/cluster/membership/greeting.hpp"
 #include "actors/cluster/membership/membership.hpp"
 #include "actors/cluster/membership/past_file.hpp"
 #include "actors/cluster/membership/small_file.hpp"
@@ -60,24 +58,6 @@ std::string with_checksum(const std::string& text) {
   return text + "crc32c " + to_hex(crc32c(text)) + "\n";
 }
 
-// The writer chooses the oldest format that the cluster's version allows, and that format lacks the
-// fields of later versions.
-Membership without_later_fields(Membership membership) {
-  Standing& standing = membership.standing;
-  if (standing.version >= link_version_of_placement) return membership;
-  standing.leads = {};
-  for (Placement& place : standing.places) place.zone.clear();
-  if (standing.version >= link_version_of_ballots && standing.ballot != 0) return membership;
-  standing.ballot = 0;
-  standing.layout = {};
-  const auto is_replaced_disk = [](const Placement& place) {
-    return place.role == Role::member && place.address.empty() && !place.is_joining;
-  };
-  if (standing.version == 0 && std::ranges::all_of(standing.places, is_replaced_disk))
-    for (Placement& place : standing.places) place.let_go_by = 0;
-  return membership;
-}
-
 void check_membership(const fs::path& data, const std::string& content) {
   const fs::path file = membership_file(data, Belonging::now);
   store(file, content);
@@ -90,7 +70,7 @@ void check_membership(const fs::path& data, const std::string& content) {
     demand(place.store != 0 && place.node >= 1 && place.node <= nodes_max);
   demand(write_membership(data, membership).has_value());
   const auto again = read_membership(data);
-  demand(again && *again == without_later_fields(membership));
+  demand(again && *again == membership);
 }
 
 void check_past(const fs::path& data, const std::string& content) {

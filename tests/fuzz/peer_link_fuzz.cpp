@@ -79,7 +79,7 @@ Greeting own_greeting() {
 }
 
 void check_greeting(const std::string& bytes) {
-  auto greeting = decode_greeting(bytes);
+  const auto greeting = decode_greeting(bytes);
   if (!greeting) return;
   static const Greeting own = own_greeting();
   const bool is_refused = mismatch(own, *greeting).has_value();
@@ -93,11 +93,6 @@ void check_greeting(const std::string& bytes) {
   // Only a newer version may append fields.
   demand(decode_greeting(bytes + '\0').has_value() == (greeting->version > link_version));
 
-  // Before link_version_of_changes, a greeting lists only replaced disks of the first nodes.
-  if (greeting->version < link_version_of_changes)
-    std::erase_if(greeting->standing.places, [&](const Placement& place) {
-      return place.count == 0 || place.node > greeting->standing.stores.size();
-    });
   const std::string written = encode(*greeting);
   const auto again = decode_greeting(written);
   demand(again && encode(*again) == written);
@@ -108,14 +103,11 @@ void check_greeting(const std::string& bytes) {
 }
 
 void check_standing(std::string_view bytes) {
-  auto told = decode_standing(bytes);
+  const auto told = decode_standing(bytes);
   if (!told) return;
   check_node_numbers(told->standing);
   demand(told->standing.store != 0);
   const auto again = decode_standing(encode(*told));
-  // These are sent only in a cluster whose version has them.
-  if (told->standing.version < link_version_of_views) told->view = 0;
-  if (told->standing.version < link_version_of_metadata_log) told->standing.layout = {};
   demand(again && again->standing == told->standing);
   demand(again->is_listening == told->is_listening && again->view == told->view);
 }

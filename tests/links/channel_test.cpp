@@ -73,14 +73,6 @@ TEST_CASE("with the same key two sides understand each other") {
   CHECK(pair.heard_by_dialler == much);
 }
 
-TEST_CASE("a byte order mark before the key does not separate peers") {
-  const std::string bom = "\xef\xbb\xbf";
-  CHECK(Pair(bom + "key", "key").answers.is_open());
-  CHECK(Pair("key", bom + "key").answers.is_open());
-  CHECK(Pair(bom + "key", "other").answers.end() == SecureChannel::End::other_key);
-  CHECK(Pair("other", bom + "key").dials.end() == SecureChannel::End::other_key);
-}
-
 TEST_CASE("all that was said is heard with its last byte, however the bytes arrive") {
   for (const std::size_t piece : {1u, 7u, 16'384u}) {
     CAPTURE(piece);
@@ -229,7 +221,6 @@ TEST_CASE("a greeting is read back, and nothing else is taken for one") {
   CHECK_FALSE(decode_greeting(bytes + "x"));
 }
 
-// With cluster.version_max = 2 no session opened, and nobody said why.
 TEST_CASE("a greeting of each version that may be spoken is read back") {
   Greeting greeting = greeting_of(2);
   for (greeting.version = link_version_min; greeting.version <= link_version; ++greeting.version)
@@ -305,9 +296,24 @@ TEST_CASE("who speaks less than all nodes of a cluster once did is refused, and 
   CHECK(why->starts_with("node 2 supports protocol version " + std::to_string(link_version)));
   CHECK(why->find("cannot be downgraded") != std::string::npos);
   CHECK(mismatch(theirs, ours) == why);
-  // A version that does not know of it gets the greeting that it knows.
-  ours.version = link_version_of_versions - 1;
-  CHECK(decode_greeting(encode(ours))->standing.version == 0);
+}
+
+TEST_CASE("a node below the oldest supported version is refused with the upgrade step") {
+  Greeting theirs = greeting_of(2);
+  theirs.version_min = 2;
+  theirs.version = link_version_min;
+  CHECK(mismatch(greeting_of(1), theirs) == std::nullopt);
+  theirs.version = link_version_min - 1;
+  const auto why = mismatch(greeting_of(1), decode_greeting(encode(theirs)).value());
+  CHECK(
+      why.value_or("").contains("upgrade all nodes to 0.5.0 first and unset cluster.version_max"));
+}
+
+TEST_CASE("a node waits until its cluster has the oldest supported version") {
+  CHECK(why_cluster_too_old(0));
+  CHECK(why_cluster_too_old(link_version_min - 1).value_or("").contains("start all nodes"));
+  CHECK_FALSE(why_cluster_too_old(link_version_min));
+  CHECK_FALSE(why_cluster_too_old(link_version));
 }
 
 TEST_CASE("whoever was put into the list of a founded cluster is told how to join it") {
@@ -391,9 +397,8 @@ TEST_CASE(
   REQUIRE((old && *old));
   CHECK((*old)->standing.stores == std::vector<StoreId>{11, 12, 13});
   CHECK(store_at((*old)->standing, 3) == 0x4d);
-  // As long as nobody came or left, that version can read what this one writes.
   REQUIRE(write_membership(folder.path, **old));
-  CHECK(read_small_file(folder.path / "cluster").value() == of_before);
+  CHECK((read_membership(folder.path).value() == **old));
 }
 
 TEST_CASE("a node finds its own place in the list, or says why not") {

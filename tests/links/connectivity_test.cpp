@@ -52,11 +52,8 @@ TEST_CASE("a cluster does not yield to old nodes that lack a quorum") {
   CHECK(is_split_from(restored, 1, grown_to(5), 0b10110));
 }
 
-TEST_CASE("views are sent only after the whole cluster is upgraded") {
-  StandingTold told{grown_to(3), true, 0b101};
-  told.standing.version = link_version_of_views - 1;
-  CHECK(decode_standing(encode(told)).value().view == 0);
-  told.standing.version = link_version_of_views;
+TEST_CASE("a node's view is sent with its standing") {
+  const StandingTold told{grown_to(3), true, 0b101};
   CHECK(decode_standing(encode(told)).value().view == 0b101);
 }
 

@@ -20,6 +20,7 @@
 #include <vector>
 
 #include "actors/cluster/transport/knock.hpp"
+#include "tests/links/support/fake_metadata_log.hpp"
 #include "tests/links/support/link_nodes.hpp"
 #include "tests/links/support/puppet.hpp"
 
@@ -420,19 +421,14 @@ TEST_CASE("a node whose disk was lost joins with an empty one when an operator s
   const auto with_holds_of = [&](NodeNumber node, const std::string& lifetime) {
     auto options = cluster.options(node);
     options.agreements = {{"orders.lifetime", lifetime}};
-    options.version = link_version_of_metadata_log - 1;  // ballots need no shard
     return options;
   };
   for (const NodeNumber node : all_three) cluster.start(node, with_holds_of(node, "15m"));
   REQUIRE(are_all_connected(cluster));
+  FakeMetadataLog metadata{cluster};
   const auto replace = [&](NodeNumber at, NodeNumber node) {
-    auto told = std::make_shared<std::promise<std::string>>();
-    auto answer = told->get_future();
-    cluster[at].links().change({NodeChange::What::replace, node},
-                               [told](const Answered<NodeNumber>& replaced) {
-                                 told->set_value(replaced ? "" : replaced.error().detail);
-                               });
-    return answer.get();
+    const auto replaced = metadata.change(at, {NodeChange::What::replace, node});
+    return replaced ? "" : replaced.error().detail;
   };
   CHECK(replace(1, 3) == "node 3 is connected and has its data: there is nothing to replace");
   CHECK(replace(1, 4) == "there is no node 4: the nodes are 1, 2, 3");
@@ -478,18 +474,14 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
     auto options = cluster.options(node);
     options.nodes.resize(3);
     options.agreements = {{"payments.currency", "usd"}};
-    options.version = link_version_of_metadata_log - 1;  // ballots need no shard
     return options;
   };
   for (const NodeNumber node : all_three) cluster.start(node, first_three(node));
   REQUIRE(are_all_connected(cluster));
+  FakeMetadataLog metadata{cluster};
   const auto change = [&](NodeNumber at, const NodeChange& what) {
-    auto told = std::make_shared<std::promise<std::string>>();
-    auto answer = told->get_future();
-    cluster[at].links().change(what, [told](const Answered<NodeNumber>& changed) {
-      told->set_value(changed ? std::to_string(*changed) : changed.error().detail);
-    });
-    return answer.get();
+    const auto changed = metadata.change(at, what);
+    return changed ? std::to_string(*changed) : changed.error().detail;
   };
 
   const std::string address = cluster.ports[3].address();
@@ -524,9 +516,8 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
   REQUIRE(eventually([&] { return (taken = knock(asked)).has_value(); }));
   CHECK(taken->wanted == 4);
 
-  cluster.disks[3].standing = {
-      cluster.disks[3].standing.store, Phase::founded,          taken->standing.stores, {},
-      taken->standing.places,          taken->standing.version, taken->standing.ballot};
+  taken->standing.store = cluster.disks[3].standing.store;
+  cluster.disks[3].standing = taken->standing;
   auto options = cluster.options(4);
   options.nodes.clear();
   options.address = address;
@@ -539,8 +530,8 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
     CHECK_FALSE(cluster[2].links().is_removed());
     REQUIRE(eventually(
         [&] { return place_at(cluster[node].links().standing(), 2).role == Role::leaving; }));
-    cluster[node].links().let_go(2);
   }
+  metadata.finish_removal(2);
   CHECK(eventually([&] { return cluster[2].links().is_removed(); }));
   // Who comes back with a copy of its directory, from before, is told so.
   cluster.stop(2);
@@ -554,10 +545,8 @@ TEST_CASE("a further node knocks, is added, and another one leaves for ever") {
   const auto role_of_4 = [&](NodeNumber at) {
     return place_at(cluster[at].links().standing(), 4).role;
   };
-  for (const NodeNumber node : {NodeNumber{1}, NodeNumber{3}}) {
-    REQUIRE(eventually([&] { return role_of_4(node) == Role::leaving; }));
-    cluster[node].links().let_go(4);
-  }
+  REQUIRE(eventually([&] { return role_of_4(3) == Role::leaving; }));
+  metadata.finish_removal(4);
   REQUIRE(eventually([&] { return role_of_4(3) == Role::gone; }));
   CHECK(cluster[3].links().newcomers().empty());
 }

@@ -6,7 +6,6 @@
 #include <string>
 #include <vector>
 
-#include "actors/cluster/membership/greeting.hpp"
 #include "actors/cluster/membership/shard_members.hpp"
 
 namespace node_changes_test {
@@ -126,7 +125,6 @@ TEST_CASE("whoever of five nodes leaves, two sides of a cut never both decide") 
 // nobody could be added or removed any more, that one included, and no node was ready.
 TEST_CASE("given a node that dies while it joins, then its cluster never counts on it") {
   Three cluster;
-  cluster.own.version = link_version;
   REQUIRE(cluster.add(at_4, 44) == "node 4");
   cluster.seen.are_connected[3] = cluster.seen.are_connected[1] = false;
   CHECK(is_majority(cluster.own, cluster.seen.are_connected));
@@ -151,7 +149,6 @@ TEST_CASE("whoever is admitted, two sides of a cut never both decide, before and
   for (unsigned joining = 1; joining < all; ++joining) {
     const bool is_one = (joining & (joining - 1)) == 0;
     Standing before{11, Phase::founded, {11, 12, 13, 14, 15}, {}};
-    before.version = link_version;
     for (NodeNumber node = 1; node <= nodes; ++node) {
       Placement word = place_at(before, node);
       word.is_joining = (joining >> (node - 1u) & 1u) != 0;
@@ -165,7 +162,7 @@ TEST_CASE("whoever is admitted, two sides of a cut never both decide, before and
       for (unsigned side = 0; side <= all; ++side) {
         const auto here = side_of(side), there = side_of(all & ~side);
         CHECK_FALSE((is_majority(before, here) && is_majority(before, there)));
-        // Where several join, a ballot tells who has not heard of it (ballot.hpp).
+        // Where several join, the metadata log orders their admissions.
         CHECK_FALSE((is_one && is_majority(before, here) && is_majority(behind, there)));
       }
     }
@@ -175,7 +172,6 @@ TEST_CASE("whoever is admitted, two sides of a cut never both decide, before and
 // Found by the simulation: nothing was taken any more, though all shards had leaders.
 TEST_CASE("given two nodes and one that joins, when a disk is lost, then it can be replaced") {
   Three cluster;
-  cluster.own.version = link_version;
   REQUIRE(cluster.change({What::remove, 3}) == "node 3");
   cluster.let_go(3);
   REQUIRE(cluster.add(at_4, 44) == "node 4");
@@ -321,9 +317,7 @@ TEST_CASE("given a dead node was removed, when both others are at once, then one
 
 TEST_CASE("a shard is moved to a node that can lead, until that is undone or leads are balanced") {
   Three cluster;
-  cluster.own.version = link_version;
   const auto move = [&](ShardNumber shard, NodeNumber to) {
-    ++cluster.own.ballot;
     return cluster.change({.what = What::move, .node = to, .shard = shard});
   };
   const WantedHomes& homes = cluster.own.leads.homes;
@@ -359,13 +353,12 @@ TEST_CASE("a node that leaves is not said to be added, and its removal can be re
 
 TEST_CASE("a shard that was moved to a node is so no longer when that has gone") {
   Three cluster;
-  cluster.own.version = link_version;
-  const OwnFacts facts{1, {}, true, cluster.seen.are_connected};
   REQUIRE(cluster.change({.what = What::move, .node = 3, .shard = 7}) == "node 3");
   REQUIRE(cluster.change({What::remove, 3}) == "node 3");
-  CHECK_FALSE(own_change(cluster.own, facts));
+  (void)cluster.change({What::forget});
+  CHECK_FALSE(cluster.own.leads.homes.moved.empty());
   cluster.let_go(3);
-  (void)cluster.change(own_change(cluster.own, facts).value());
+  (void)cluster.change({What::forget});
   CHECK(cluster.own.leads.homes.moved.empty());
 }
 
@@ -403,7 +396,6 @@ TEST_CASE("a second node that dies while it joins may be needed, and that is sai
 
 TEST_CASE("a node that is forced is a majority, and no former store is ever let in again") {
   Three cluster;
-  cluster.own.version = link_version;
   REQUIRE(cluster.add(at_4, 44) == "node 4");
   REQUIRE(cluster.change({What::remove, 3}) == "node 3");
   const Standing before = cluster.own;

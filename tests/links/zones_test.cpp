@@ -41,14 +41,18 @@ struct Cluster {
     if (changed) own = changed->standing;
     return changed ? "" : changed.error();
   }
-  // Until nobody has anything to say of himself.
+  [[nodiscard]] NodeChange next_change_of(NodeNumber node) const {
+    const Placement place = place_at(own, node);
+    if (place.zone != zones[node - 1u])
+      return {.what = What::locate, .node = node, .zone = zones[node - 1u]};
+    return {place.is_joining ? What::admit : What::revote, node};
+  }
+  // Applies the changes that need no operator until none is left.
   void settle() {
     for (int turn = 0; turn < 100; ++turn) {
       const Standing before = own;
       for (NodeNumber node = 1; node <= zones.size(); ++node)
-        if (const auto change = own_change(own, {node, zones[node - 1u], true, seen.are_connected});
-            change && seen.are_connected[node - 1u])
-          (void)say(*change);
+        if (seen.are_connected[node - 1u]) (void)say(next_change_of(node));
       if (own == before) return;
     }
     FAIL("votes go to and fro");
@@ -176,15 +180,6 @@ TEST_CASE("given a learner's disk is lost, when it is replaced, then it is a lea
   CHECK(cluster.say({What::replace, 2}) == "");
   CHECK(store_at(cluster.own, 2) == 22);
   CHECK(cluster.voters() == Nodes{1, 3, 4});
-}
-
-TEST_CASE("given a node of the release before, then nobody says what that one could not read") {
-  Standing own{1, Phase::founded, {1, 2, 3}, {}};
-  own.version = link_version_of_placement - 1;
-  const std::vector<bool> all(nodes_max, true);
-  CHECK_FALSE(own_change(own, {1, "a", true, all}));
-  const auto balanced = change_nodes(own, {What::balance}, {1, all, {}, {}, {}});
-  CHECK(balanced.error().starts_with("not all nodes support protocol version"));
 }
 
 }  // namespace zones_test

@@ -2,8 +2,9 @@
 // meanwhile; where there are zones, nodes give up votes and ask for them. Every node goes by what
 // it has heard so far, and all hear late. The rules are the product's: what is said (node_changes),
 // what all make of it (founding), how a shard's members follow (members), and who has gone
-// (shard_members). Raft is a few lines, of one shard whose log has changes of its members alone;
-// what it sends comes behind the words that its sender knew.
+// (migration). The metadata log is left out, so changes may overlap in more ways than it allows.
+// Raft is a few lines, of one shard whose log has changes of its members alone; what it sends comes
+// behind the words that its sender knew.
 //
 // Checked after every step:
 //   a majority of the shard's voters is there, and one of them leads or can be elected;
@@ -16,7 +17,6 @@
 #include <bit>
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -25,12 +25,10 @@
 #include <utility>
 #include <vector>
 
-#include "actors/cluster/membership/greeting.hpp"
 #include "actors/cluster/membership/node_changes.hpp"
 #include "actors/cluster/membership/shard_members.hpp"
 #include "actors/cluster/membership/zones.hpp"
 #include "tests/models/explorer.hpp"
-#include "tests/support/memory_store.hpp"
 
 namespace members_test {
 
@@ -58,7 +56,6 @@ struct Plan {
 
 constexpr std::size_t nodes_at_most = 4;
 constexpr std::size_t entries_max = 7;  // that a node may lag behind, also while it is no member
-constexpr ShardNumber shard = 0;
 
 // ---- what a node has heard of the places, in some bits for each of them
 
@@ -78,7 +75,6 @@ Role role_in(Words words, std::size_t node) {
 
 Standing standing_of(Words words, const Plan& plan) {
   Standing standing{1, Phase::founded, {}, {}};
-  if (!plan.zones.empty()) standing.version = link_version;
   for (std::size_t node = 0; node < plan.nodes; ++node) {
     standing.stores.push_back(store_id(node, false));
     const Words bits = words >> (place_bits * node);
@@ -341,14 +337,12 @@ class Members {
     const Mask voters =
         plan_.mutant == Mutant::lets_go_blind ? Mask{0} : world.log[applied - 1u].voters;
     const Words words = let_go_.once({world.words[node], node << 8 | voters}, [&] {
-      MemoryStore store{std::make_shared<MemoryDisk>()};
       Standing standing = standing_of(world.words[node], plan_);
-      const StoreId cluster = standing.stores.front();
-      WriteBatch batch;
-      put_members(batch, shard, {ids_of(voters), {}}, cluster);
-      REQUIRE(store.write(batch));
-      for (const NodeNumber leaver : to_let_go(standing, number_of(node), store, 1))
-        standing = with_let_go(std::move(standing), leaver, number_of(node));
+      if (!has_vote(role_in(world.words[node], node))) return world.words[node];
+      const Replicas replicas = replicas_of(standing);
+      for (Placement& place : standing.places)
+        if (place.role == Role::leaving && (voters & mask_of({replicas[place.node - 1u].id})) == 0)
+          place.let_go_by = static_cast<std::uint16_t>(place.let_go_by | 1u << node);
       return words_of(standing);
     });
     hear(world, node, words);
@@ -357,8 +351,7 @@ class Members {
   // ---- operators
 
   using What = NodeChange::What;
-  // Where there are zones there are ballots: who speaks may lack a word, but his own is a later
-  // one.
+  // With zones, changes are ordered: a node may lack an earlier one, but its own is later.
   [[nodiscard]] std::uint32_t next_ballot(const World& world) const {
     std::uint32_t most = 0;
     for (const Words words : world.words)
@@ -396,12 +389,11 @@ class Members {
       if (what == What::remove &&
           why_not_remove(own, number_of(node), votes, seen.are_connected[node]))
         return world.words[at];
-      const auto change = what == What::revote
-                              ? own_change(own, {seen.self, place_at(own, seen.self).zone,
-                                                 votes[at] > 0, seen.are_connected})
-                              : NodeChange{what, number_of(node)};
-      if (!change) return world.words[at];
-      auto changed = change_nodes(own, *change, seen);
+      const bool has_joined =
+          what == What::revote && place_at(own, seen.self).is_joining && votes[at] > 0;
+      auto changed = change_nodes(own, {has_joined ? What::admit : what, number_of(node)}, seen);
+      if (changed && plan_.zones.empty())  // these plans have no step that admits a node
+        for (Placement& word : changed->standing.places) word.is_joining = false;
       if (changed && plan_.mutant == Mutant::keeps_the_first)
         for (Placement& word : changed->standing.places) word.count = 1 + (word.store != word.node);
       return changed ? words_of(changed->standing) : world.words[at];
@@ -424,7 +416,7 @@ class Members {
     }
   }
 
-  // Whatever that is. By a ballot, so it knows all that was said before (words_test.cpp).
+  // Whatever that is. As in the metadata log, it knows all earlier changes.
   void speak_for_itself(const World& from, std::size_t node, const Visit<World>& visit) const {
     if (from.words[node] != all_words(from)) return;
     const auto words = say(from, node, What::revote, node);

@@ -36,7 +36,7 @@ enum class Mutant : std::uint8_t {
 };
 
 constexpr std::size_t nodes = 3;
-constexpr std::uint8_t older = link_version_of_versions;
+constexpr std::uint8_t older = link_version_min;
 constexpr std::uint8_t newer = older + 1;
 
 struct World {

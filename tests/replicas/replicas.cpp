@@ -11,6 +11,7 @@
 #include "persistence/journal/verify.hpp"
 #include "persistence/key_layout.hpp"
 #include "tests/support/built_files.hpp"
+#include "tests/support/may_vote.hpp"
 #include "tests/support/right_members.hpp"
 
 namespace usher::replicas {
@@ -216,7 +217,7 @@ void Replicas::see_off() {
     const bool is_counted = std::any_of(nodes_.begin(), nodes_.end(), [&](const auto& node) {
       return replicas_[node->number - 1u].has_vote() &&
              (node->right_disk.disk ||
-              may_vote(MemoryStore{node->disk->copy()}, shard_count, cluster, leaving.id));
+              testing::may_vote(MemoryStore{node->disk->copy()}, shard_count, cluster, leaving.id));
     });
     if (is_counted) continue;
     leaving.role = Role::gone;

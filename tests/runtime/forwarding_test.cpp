@@ -89,9 +89,6 @@ TEST_CASE("an ask does not wait for a shard that is down") {
 
 TEST_CASE("an effect is stamped after its cause, although its node's clock is hours behind") {
   ForwardingSpec spec;
-  for (const auto& each : spec.nodes)
-    for (const auto& other : spec.nodes)
-      if (each != other) each->node->listener().on_session(other->number, link_version_of_stamps);
   spec.led_by(3);
   REQUIRE(is_total(spec.ask(2, spec.add(1)), 1));
   spec.led_by(1);
@@ -436,7 +433,7 @@ TEST_CASE("what one node tells all, each other that is there hears once") {
   };
   tell("rain");
   CHECK(spec.at(1).news.empty());
-  spec.at(1).node->on_session(2, link_version_of_news - 1);  // knows of no news
+  spec.at(1).node->on_session(2, 0);  // the session ends
   spec.let(FrameKind::answer, Fate::is_lost);
   tell("sun");
   spec.pass(patience_ms);
@@ -471,20 +468,14 @@ TEST_CASE("the log of whoever leads an aggregate says for whose request it was a
   log::stop();
 }
 
-TEST_CASE("a node of the version before is asked as that one asks, and not for its log") {
+TEST_CASE("a node without a session is not asked for its log") {
   ForwardingSpec spec;
   std::vector<AskFrame> asks;
   spec.links.weather([&](const Parcel& parcel) {
     if (parcel.kind == FrameKind::ask) asks.push_back(*parse_ask(parcel.frame));
     return Fate::arrives;
   });
-  spec.at(1).node->on_session(2, link_version_of_traces - 1);
-  const auto& heard = spec.ask_for("r1", 1, spec.add(1));
-  spec.turns.run();
-  CHECK(is_total(heard, 1));
-  REQUIRE(asks.size() == 1);
-  CHECK(asks[0].trace == no_trace);
-
+  spec.at(1).node->on_session(2, 0);
   std::vector<bool> told;
   const auto ask_for_lines = [&](NodeNumber node) {
     auto& runtime = spec.at(1).node->runtime();
@@ -496,7 +487,7 @@ TEST_CASE("a node of the version before is asked as that one asks, and not for i
   CHECK(told == std::vector{false});
   ask_for_lines(1), ask_for_lines(3);
   CHECK(told == std::vector{false, true, true});
-  CHECK(asks.size() == 2);
+  CHECK(asks.size() == 1);
 }
 
 TEST_CASE("nodes notice that one of them holds other records, or can't read its own") {

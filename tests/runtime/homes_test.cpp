@@ -230,13 +230,9 @@ TEST_CASE("given a node that comes or is drained, then no share moves but its ow
   }
 }
 
-// Else the old and the new program would send leads to and fro.
-TEST_CASE("until all nodes are upgraded, shards are dealt by turns") {
+TEST_CASE("given a founder that may not lead, then the others keep their shares") {
   Homes node = homes_at(1, 0);
   node.know({2, 3});
-  node.speak(link_version_of_shares - 1);
-  CHECK(Leaders{node.of(0), node.of(1), node.of(2)} == Leaders{2, 3, 2});
-  node.speak(link_version_of_shares);
   CHECK(Leaders{node.of(0), node.of(1), node.of(2)} == Leaders{2, 2, 3});
 }
 

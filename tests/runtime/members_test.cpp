@@ -8,6 +8,7 @@
 
 #include "tests/persistence/stores.hpp"
 #include "tests/support/damaged_tables.hpp"
+#include "tests/support/may_vote.hpp"
 #include "tests/support/memory_store.hpp"
 
 namespace members_test {
@@ -162,12 +163,12 @@ TEST_CASE("given one of the first nodes leaves, then it votes until no shard nee
     put_members(batch, shard, {.voters = {1, 2}, .learners = {}}, cluster);
     REQUIRE(store.write(batch).has_value());
   };
-  CHECK(may_vote(store, shards, cluster, 3));
+  CHECK(testing::may_vote(store, shards, cluster, 3));
   without_third(0);
-  CHECK(may_vote(store, shards, cluster, 3));
+  CHECK(testing::may_vote(store, shards, cluster, 3));
   without_third(1);
-  CHECK_FALSE(may_vote(store, shards, cluster, 3));
-  CHECK(may_vote(store, shards, cluster, 2));
+  CHECK_FALSE(testing::may_vote(store, shards, cluster, 3));
+  CHECK(testing::may_vote(store, shards, cluster, 2));
 }
 
 TEST_CASE("given members that can't be read, then who leaves may still vote") {
@@ -176,12 +177,12 @@ TEST_CASE("given members that can't be read, then who leaves may still vote") {
   WriteBatch batch;
   put_members(batch, 0, {.voters = {1, 2}, .learners = {}}, cluster);
   REQUIRE(place.store().write(batch).has_value());
-  REQUIRE_FALSE(may_vote(place.store(), 1, cluster, 3));
+  REQUIRE_FALSE(testing::may_vote(place.store(), 1, cluster, 3));
   place.close();
   REQUIRE(testing::flip_tables_of(place.dir, "meta") > 0);
   place.open();
   CHECK(read_members(place.store(), 0, cluster) == std::unexpected(StorageError::corrupt));
-  CHECK(may_vote(place.store(), 1, cluster, 3));
+  CHECK(testing::may_vote(place.store(), 1, cluster, 3));
 }
 
 }  // namespace members_test

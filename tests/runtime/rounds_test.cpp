@@ -6,7 +6,6 @@
 #include <variant>
 
 #include "consensus/operations.hpp"
-#include "tests/support/before_upgrade.hpp"
 
 namespace rounds_test {
 
@@ -147,9 +146,6 @@ TEST_CASE("a fence asks only the leader of its shard, which confirms only that s
     reader.route(shard, 2);
     leader.on_lead(shard, epoch);
   }
-  std::optional<testing::BeforeUpgrade> older;
-  SUBCASE("in an upgraded cluster") {}
-  SUBCASE("but an older leader gets no names") { older.emplace(std::uint16_t{13}); }
   consensus::Operations operations;
   reader.read_all(ticket, {2});
   reader.ask(operations);
@@ -158,7 +154,7 @@ TEST_CASE("a fence asks only the leader of its shard, which confirms only that s
   CHECK(letters[0].to == 2);
   leader.hear(1, std::get<RoundAsk>(parse_frame(encode_frame(letters[0].frame)).value()));
   leader.ask(operations);
-  CHECK(leader.begun() == (older ? 4 : 1));
+  CHECK(leader.begun() == 1);
 }
 
 }  // namespace rounds_test

@@ -12,7 +12,7 @@ endif()
 add_library(usher_simulation STATIC campaign.cpp clients.cpp cluster_mutations.cpp
             cluster_simulation.cpp cluster_truth.cpp describe.cpp
             disk_checks.cpp ending.cpp feed_readers.cpp gateway.cpp leftovers.cpp mutations.cpp
-            operators.cpp oracle.cpp simulation.cpp standings.cpp taps.cpp weather.cpp
+            operators.cpp oracle.cpp simulation.cpp standings.cpp weather.cpp
             payments/model_gateway.cpp placement/move_clients.cpp placement/move_mutants.cpp
             placement/move_oracle.cpp placement/moving_cluster.cpp
             ${CMAKE_SOURCE_DIR}/cli/cluster/wholeness.cpp)

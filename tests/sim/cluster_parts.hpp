@@ -34,9 +34,6 @@
 
 namespace usher::sim {
 
-// What a node speaks before its upgrade. Version 12 has the same frames as the present one.
-inline constexpr std::uint16_t older_link_version = link_version_of_metadata_log - 1;
-
 class Network {
  public:
   using Pair = std::pair<NodeNumber, NodeNumber>;

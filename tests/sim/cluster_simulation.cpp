@@ -21,9 +21,9 @@
 #include "tests/sim/operators.hpp"
 #include "tests/sim/oracle.hpp"
 #include "tests/sim/standings.hpp"
-#include "tests/sim/taps.hpp"
 #include "tests/sim/weather.hpp"
 #include "tests/support/built_files.hpp"
+#include "tests/support/may_vote.hpp"
 #include "tests/support/right_members.hpp"
 
 namespace usher::sim {
@@ -143,12 +143,8 @@ class ClusterSimulation {
     member.past = *past;
     member.node->start();
     World::Tap tap;
-    const bool is_old = operators_ && member.version < link_version;
-    if (is_old || plan_.mutation != 0)
-      tap = [this, &member, is_old](const auto&, auto& message) {
-        if (is_old) say_as_before(message);
-        mutant_.tap(member, message);
-      };
+    if (plan_.mutation != 0)
+      tap = [this, &member](const auto&, auto& message) { mutant_.tap(member, message); };
     member.world.tap(std::move(tap));
     member.founding.emplace(member.number, plan_.nodes, member.standing);
     for (auto& other : members_)
@@ -278,8 +274,9 @@ class ClusterSimulation {
       if (leaving.role != Role::leaving) continue;
       const auto counts_it = [&](const auto& member) {
         return replicas_[member->number - 1u].has_vote() &&
-               (member->right_disk.disk || may_vote(MemoryStore{member->disk->copy()},
-                                                    options_.shard_count, cluster_, leaving.id));
+               (member->right_disk.disk ||
+                testing::may_vote(MemoryStore{member->disk->copy()}, options_.shard_count, cluster_,
+                                  leaving.id));
       };
       if (std::any_of(members_.begin(), members_.end(), counts_it)) continue;
       Member& member = *members_[node_of(leaving.id) - 1u];
@@ -492,7 +489,7 @@ class ClusterSimulation {
     cluster_weather_.changes = cluster_weather_.lost_disks = 0;
     if (plan_.nodes == 1) cluster_weather_.jumps = 0;  // whose clock would be right?
     if (plan_.seed % 2 == 0)
-      for (auto& member : members_) member->version = older_link_version;
+      for (auto& member : members_) member->version = link_version_min;
     const auto stop = [this](Member& member) {
       stop_abruptly(member);
       member.back_at = network_.step + 1;

@@ -292,7 +292,7 @@ void Operators::begin() {
       operation.node = 0;
       // Back again, too: two neighbouring versions run side by side.
       operation.version =
-          at(free.front()).version == link_version ? older_link_version : link_version;
+          at(free.front()).version == link_version ? link_version_min : link_version;
       break;
     case Kind::restore:
       if (!backup_) return;

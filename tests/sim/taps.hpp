@@ -12,8 +12,4 @@ T* get_if(caf::mailbox_element& message) {
   return content.match_elements<T>() ? &content.get_mutable_as<T>(0) : nullptr;
 }
 
-// As in the program before this one, whose records were others: a card that was declined had no
-// code (schema 1 of Order::PaymentDeclined).
-void say_as_before(caf::mailbox_element& message);
-
 }  // namespace usher::sim

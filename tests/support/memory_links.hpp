@@ -18,6 +18,7 @@
 #include <utility>
 #include <vector>
 
+#include "actors/cluster/membership/greeting.hpp"
 #include "actors/runtime/peers.hpp"
 #include "actors/runtime/routing/ask_frames.hpp"
 
@@ -66,7 +67,7 @@ class MemoryLinks {
                 const std::lock_guard lock{ears->mutex};
                 if (ears->is_open)
                   ears->listener.on_session(news.with,
-                                            news.is_open ? link_version_of_news : std::uint16_t{0});
+                                            news.is_open ? link_version : std::uint16_t{0});
               }};
     };
     auto ears = std::make_shared<Ears>();

@@ -1,9 +1,11 @@
 #include "actors/cluster/membership/founding.hpp"
 
 #include <algorithm>
+#include <format>
 #include <tuple>
 #include <utility>
 
+#include "actors/cluster/membership/migration.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {
@@ -25,59 +27,15 @@ std::tuple<std::uint32_t, Role, StoreId> rank(const Placement& word) {
   return {word.count, word.role, word.store};
 }
 
-void add(std::vector<Placement>& places, const Placement& one) {
-  const auto place =
-      std::lower_bound(places.begin(), places.end(), one.node,
-                       [](const Placement& each, NodeNumber node) { return each.node < node; });
-  if (place == places.end() || place->node != one.node) return void(places.insert(place, one));
-  // Who has gone has ended, whatever was said of him meanwhile.
-  const bool has_gone =
-      place->store == one.store && (place->role == Role::gone || one.role == Role::gone);
-  if (rank(*place) < rank(one)) *place = one;
-  if (has_gone) place->role = Role::gone, place->is_joining = false;
-  if (rank(*place) != rank(one)) return;
-  place->let_go_by |= one.let_go_by;
-  if (place->address.empty()) place->address = one.address;
-}
-
 // With what the other one knows, if it is of the same cluster.
 Standing together(Standing member, const Standing& theirs) {
   if (theirs.phase != Phase::founded || theirs.stores != member.stores) return member;
   member.version = std::max(member.version, theirs.version);
   if (member.layout.revision > 0 || theirs.layout.revision > 0)
     return with_committed(std::move(member), theirs);
-  for (const Placement& one : theirs.places) add(member.places, one);
   member.layout.replicas = std::max(member.layout.replicas, theirs.layout.replicas);
-  member.ballot = std::max(member.ballot, theirs.ballot);
-  member.leads = std::max(member.leads, theirs.leads);
+  merge_ballot_records(member, theirs);
   return member;
-}
-
-// Two who remove nodes at once see the other's word too late, and may leave nobody. Then who was
-// told to leave last stays, as the others may have been dead for long; of equals the first. All who
-// know the same say so, whoever hears it first.
-void keep_somebody(Standing& member) {
-  for (NodeNumber node = 1; node <= nodes_max; ++node)
-    if (counts(member, node)) return;
-  Placement* last = nullptr;
-  for (Placement& place : member.places)
-    if (place.role == Role::leaving && (!last || place.count > last->count)) last = &place;
-  if (!last) return;
-  ++last->count;
-  last->role = Role::member;
-  last->let_go_by = 0;
-}
-
-// Who leaves has gone when nobody who stays counts it any more.
-void see_off(Standing& member) {
-  keep_somebody(member);
-  for (Placement& leaving : member.places) {
-    if (leaving.role != Role::leaving) continue;
-    bool is_let_go = true;
-    for (NodeNumber node = 1; node <= nodes_max; ++node)
-      is_let_go = is_let_go && (!stays(member, node) || has_let_go(leaving, node));
-    if (is_let_go) leaving.role = Role::gone;
-  }
 }
 
 // A new disk, which nothing was ever written to, and which was given a place.
@@ -93,11 +51,11 @@ bool is_removed(const Standing& member, NodeNumber node, StoreId store) {
 }
 
 std::string another_store(NodeNumber node) {
-  return "the store of " + name_of(node) +
-         " is not the one that the cluster knows: its disk was lost, replaced or restored, or it "
-         "uses the wrong data directory. If the data is lost, start that node with an empty data "
-         "directory and run `usher cluster replace " +
-         std::to_string(node) + "`";
+  return std::format(
+      "the store of node {0} is not the one that the cluster knows: its disk was lost, replaced or "
+      "restored, or it uses the wrong data directory. If the data is lost, start that node with an "
+      "empty data directory and run `usher cluster replace {0}`",
+      node);
 }
 
 std::string two_clusters(NodeNumber one, NodeNumber other) {
@@ -177,14 +135,25 @@ NodeNumber node_of_store(const Standing& member, StoreId store) {
   return 0;
 }
 
-bool has_let_go(const Placement& place, NodeNumber node) {
-  return (place.let_go_by >> (node - 1u) & 1u) != 0;
+void merge_place(std::vector<Placement>& places, const Placement& one) {
+  const auto place =
+      std::lower_bound(places.begin(), places.end(), one.node,
+                       [](const Placement& each, NodeNumber node) { return each.node < node; });
+  if (place == places.end() || place->node != one.node) return void(places.insert(place, one));
+  // Who has gone has ended, whatever was said of him meanwhile.
+  const bool has_gone =
+      place->store == one.store && (place->role == Role::gone || one.role == Role::gone);
+  if (rank(*place) < rank(one)) *place = one;
+  if (has_gone) place->role = Role::gone, place->is_joining = false;
+  if (rank(*place) != rank(one)) return;
+  place->let_go_by |= one.let_go_by;
+  if (place->address.empty()) place->address = one.address;
 }
 
 Standing with_word(Standing member, Placement word) {
   word.count = std::max(member.ballot, 1u);
   for (const Placement& place : member.places) word.count = std::max(word.count, place.count + 1);
-  add(member.places, word);
+  merge_place(member.places, word);
   return member;
 }
 
@@ -193,22 +162,15 @@ Standing with_word(Standing member, WantedHomes homes) {
   return member;
 }
 
-Standing with_let_go(Standing member, NodeNumber node, NodeNumber by) {
-  for (Placement& place : member.places)
-    if (place.node == node && place.role == Role::leaving)
-      place.let_go_by = static_cast<std::uint16_t>(place.let_go_by | 1u << (by - 1u));
-  return member;
-}
-
 Standing with_address(Standing member, NodeNumber node, const std::string& address) {
   Placement known = place_at(member, node);
   if (known.address.empty()) known.address = address;
-  add(member.places, known);
+  merge_place(member.places, known);
   return member;
 }
 
 Standing with_new_address(Standing member, NodeNumber node, const std::string& address) {
-  add(member.places, place_at(member, node));
+  merge_place(member.places, place_at(member, node));
   for (Placement& place : member.places)
     if (place.node == node) place.address = address;
   return member;
@@ -226,7 +188,7 @@ Standing with_committed(Standing member, const Standing& committed) {
   return member;
 }
 
-std::string name_of(NodeNumber node) { return "node " + std::to_string(node); }
+std::string name_of(NodeNumber node) { return std::format("node {}", node); }
 
 std::string words_for_removed(NodeNumber node) {
   return name_of(node) +
@@ -288,31 +250,6 @@ bool Founding::is_member(NodeNumber node) const {
   return theirs && theirs->phase == Phase::founded && theirs->stores == own_.stores;
 }
 
-template <class Has>
-bool Founding::most_have(Has has, NodeNumber about) const {
-  const auto is_there = [&](NodeNumber node) {
-    return node == self_ || (node > 0 && node <= heard_.size() && heard_[node - 1u]);
-  };
-  std::vector<bool> have;
-  for (NodeNumber node = 1; node <= nodes_max; ++node)
-    have.push_back(is_there(node) && has(node == self_ ? own_ : *heard_[node - 1u]));
-  return is_majority(own_, have, is_there(about) ? 0 : about);
-}
-
-bool Founding::is_ballot_known() const {
-  return most_have([&](const Standing& told) { return told.ballot == own_.ballot; }, 0);
-}
-
-bool Founding::is_settled(const Placement& word) const {
-  return most_have(
-      [&](const Standing& told) { return rank(place_at(told, word.node)) >= rank(word); },
-      word.node);
-}
-
-bool Founding::is_settled(const Leads& word) const {
-  return most_have([&](const Standing& told) { return told.leads >= word; }, 0);
-}
-
 std::optional<Standing> Founding::next() const {
   if (is_founded()) return next_of_founded();
   for (const auto& theirs : heard_)
@@ -339,7 +276,7 @@ std::optional<Standing> Founding::next_of_founded() const {
   Standing all = own_;
   for (const auto& theirs : heard_)
     if (theirs) all = together(std::move(all), *theirs);
-  if (all.layout.revision == 0) see_off(all);
+  if (all.layout.revision == 0) finish_ballot_removals(all);
   return all == own_ ? std::nullopt : std::optional{std::move(all)};
 }
 

@@ -10,8 +10,7 @@
 //
 // The list never changes. Later membership changes (node_changes.hpp) are stored beside it and
 // gossiped with it. They are committed in shard 0 (metadata_log.hpp), and the highest revision
-// wins. Below cluster version 12 they are agreed by ballot (ballot.hpp) and merged record by
-// record. Each shard's own log decides its voters, so no data depends on when a node hears of a
+// wins. Each shard's own log decides its voters, so no data depends on when a node hears of a
 // change.
 //
 // Who leaves has gone when all who stay have taken its votes away in every shard: before that one
@@ -54,7 +53,7 @@ struct Placement {
   Role role = Role::member;
   StoreId store = 0;
   std::string address;          // HOST:PORT; empty: the settings have it
-  std::uint16_t let_go_by = 0;  // of one that leaves: a bit for each node - 1 (has_let_go)
+  std::uint16_t let_go_by = 0;  // only 0.2.0 set it (migration.hpp)
   // It was added, and gets its data and its votes. Its cluster does not count on it yet: it may
   // never have them.
   bool is_joining = false;
@@ -64,7 +63,7 @@ struct Placement {
 
 // The last word on who is to lead.
 struct Leads {
-  std::uint32_t count = 0;  // of its ballot; 0: nothing was said
+  std::uint32_t count = 0;  // Standing::ballot at that time
   WantedHomes homes = {};
   auto operator<=>(const Leads&) const = default;
 };
@@ -79,7 +78,7 @@ struct Standing {
   std::string contents;
   std::vector<Placement> places = {};  // of nodes of whom anything was said since, by node
   std::uint16_t version = 0;           // that all its nodes speak (greeting.hpp); 0: nobody knows
-  std::uint32_t ballot = 0;            // the latest one that it has heard of; 0: of none
+  std::uint32_t ballot = 0;            // only 0.2.0 raised it (migration.hpp)
   Leads leads = {};
   Layout layout = {};
   bool operator==(const Standing&) const = default;
@@ -104,17 +103,15 @@ struct Standing {
                                NodeNumber but_for = 0);
 // Whose store that is; 0: nobody's.
 [[nodiscard]] NodeNumber node_of_store(const Standing& member, StoreId store);
-[[nodiscard]] bool has_let_go(const Placement& place, NodeNumber node);
+// Inserts the record in node order. Of two records for one node, the later one is kept.
+void merge_place(std::vector<Placement>& places, const Placement& one);
 // With another word on that node, to be treated as Founding::next().
 [[nodiscard]] Standing with_word(Standing member, Placement word);
-// Likewise, on who is to lead. Only by a ballot.
+// Likewise, on who is to lead.
 [[nodiscard]] Standing with_word(Standing member, WantedHomes homes);
-// With `by`'s word that none of its shards counts that node any more, if that one leaves. No other
-// word, and treated alike.
-[[nodiscard]] Standing with_let_go(Standing member, NodeNumber node, NodeNumber by);
-// With where that node is, if nothing was said of that before. No other word, and treated alike.
+// With where that node is, unless it has an address already.
 [[nodiscard]] Standing with_address(Standing member, NodeNumber node, const std::string& address);
-// Overwrites a node's address. Needs no ballot: each node is the authority on its own address.
+// Overwrites a node's address. Needs no revision: each node is the authority on its own address.
 [[nodiscard]] Standing with_new_address(Standing member, NodeNumber node,
                                         const std::string& address);
 // Adopts a revision of the metadata log, unless `member` has that one or a later one.
@@ -142,12 +139,6 @@ class Founding {
   void lose(NodeNumber node);
   // Whether that node is known to take part in the same cluster as this one.
   [[nodiscard]] bool is_member(NodeNumber node) const;
-  // Most of those who stay have told that they have heard of the ballot of own().
-  [[nodiscard]] bool is_ballot_known() const;
-  // Or that they have that word, or a later one: no ballot to come can miss it. Where the node is
-  // away that it is about, most of the others do.
-  [[nodiscard]] bool is_settled(const Placement& word) const;
-  [[nodiscard]] bool is_settled(const Leads& word) const;
 
   // In a greeting that is refused there may still be the news that this node was removed. To be
   // treated as next().
@@ -158,8 +149,6 @@ class Founding {
   void stored(Standing now) { own_ = std::move(now); }
 
  private:
-  template <class Has>
-  [[nodiscard]] bool most_have(Has has, NodeNumber about) const;
   [[nodiscard]] std::optional<Standing> next_of_first() const;
   [[nodiscard]] std::optional<Standing> next_of_founded() const;
 

@@ -1,6 +1,7 @@
 #include "actors/cluster/membership/greeting.hpp"
 
 #include <algorithm>
+#include <format>
 #include <limits>
 
 #include "base/bytes.hpp"
@@ -13,11 +14,11 @@ constexpr std::size_t text_bytes_max = 1'024;
 constexpr std::size_t agreements_max = 32;
 constexpr std::size_t settings_max = 128;
 constexpr std::size_t places_max = 1'024;
-// Among those of Role; of versions that know of it.
+// Among those of Role.
 constexpr std::uint8_t role_of_joining = 4;
 
-// Older versions know of first nodes alone, and of their lost disks.
-bool is_known_to_all(const Standing& standing, const Placement& place) {
+// The format lists these twice. The full list of write_places() replaces the first one.
+bool is_changed_first_node(const Standing& standing, const Placement& place) {
   return place.count > 0 && place.node <= standing.stores.size();
 }
 
@@ -29,9 +30,9 @@ void write(ByteWriter& out, const Standing& standing) {
   out.text(standing.contents);
   out.varint(static_cast<std::size_t>(
       std::count_if(places.begin(), places.end(),
-                    [&](const Placement& one) { return is_known_to_all(standing, one); })));
+                    [&](const Placement& one) { return is_changed_first_node(standing, one); })));
   for (const Placement& one : places)
-    if (is_known_to_all(standing, one)) out.u16(one.node).u32(one.count).u64(one.store);
+    if (is_changed_first_node(standing, one)) out.u16(one.node).u32(one.count).u64(one.store);
 }
 
 Standing read_standing(ByteReader& in) {
@@ -56,7 +57,6 @@ Standing read_standing(ByteReader& in) {
   return standing;
 }
 
-// Behind all that older versions read.
 void write_places(ByteWriter& out, const Standing& standing) {
   out.varint(standing.places.size());
   for (const Placement& one : standing.places)
@@ -87,7 +87,6 @@ void read_places(ByteReader& in, Standing& standing) {
   }
 }
 
-// Behind all that versions before link_version_of_placement read.
 void write_placement(ByteWriter& out, const Standing& standing) {
   for (const Placement& one : standing.places) out.text(one.zone);
   const auto& [count, homes] = standing.leads;
@@ -144,10 +143,10 @@ std::string differ(const Greeting& one, const Greeting& other, std::string_view 
                    const std::string& value, const std::string& other_value) {
   const auto shown = [](const std::string& text) { return text.empty() ? "nothing" : text; };
   const bool is_first = one.node <= other.node;
-  return greeter_name(is_first ? one : other) + " has " + shown(is_first ? value : other_value) +
-         " and " + greeter_name(is_first ? other : one) + " has " +
-         shown(is_first ? other_value : value) + " as " + std::string{what} +
-         ": it must be the same on all nodes";
+  return std::format("{} has {} and {} has {} as {}: it must be the same on all nodes",
+                     greeter_name(is_first ? one : other), shown(is_first ? value : other_value),
+                     greeter_name(is_first ? other : one), shown(is_first ? other_value : value),
+                     what);
 }
 
 // Somebody has put a further node into the list of the first ones.
@@ -155,9 +154,23 @@ std::optional<std::string> comes_later(const Greeting& member, const Greeting& o
   if (member.standing.phase != Phase::founded || other.standing.phase == Phase::founded ||
       other.node <= member.nodes)
     return std::nullopt;
-  return greeter_name(other) + " is not one of the " + std::to_string(member.nodes) +
-         " initial nodes of the cluster: set cluster.join to their addresses instead of "
-         "cluster.first_nodes";
+  return std::format(
+      "{} is not one of the {} initial nodes of the cluster: set cluster.join to their addresses "
+      "instead of cluster.first_nodes",
+      greeter_name(other), member.nodes);
+}
+
+std::string version_mismatch(const Greeting& ours, const Greeting& theirs) {
+  const auto versions = [](const Greeting& greeting) {
+    return std::format("{} supports protocol versions {} to {}", greeter_name(greeting),
+                       greeting.version_min, greeting.version);
+  };
+  const std::string_view remedy =
+      theirs.version < ours.version_min
+          ? "upgrade all nodes to 0.5.0 first and unset cluster.version_max, or stop all nodes and "
+            "start them all with the newer release"
+          : "upgrade one release at a time";
+  return std::format("{}, {}: {}", versions(ours), versions(theirs), remedy);
 }
 
 }  // namespace
@@ -165,10 +178,19 @@ std::optional<std::string> comes_later(const Greeting& member, const Greeting& o
 std::optional<std::string> why_too_old(const std::string& node, std::uint16_t spoken,
                                        const Standing& cluster) {
   if (spoken >= cluster.version) return std::nullopt;
-  return node + " supports protocol version " + std::to_string(spoken) +
-         ", but its cluster was upgraded to version " + std::to_string(cluster.version) +
-         " and cannot be downgraded: start the node with the newer release and without "
-         "cluster.version_max";
+  return std::format(
+      "{} supports protocol version {}, but its cluster was upgraded to version {} and cannot be "
+      "downgraded: start the node with the newer release and without cluster.version_max",
+      node, spoken, cluster.version);
+}
+
+std::optional<std::string> why_cluster_too_old(std::uint16_t version) {
+  if (version >= link_version_min) return std::nullopt;
+  return std::format(
+      "The cluster uses protocol version {}, and this release waits for version {}: start all "
+      "nodes with 0.5.0 or later and without cluster.version_max. If a node is permanently lost, "
+      "back up another one and restore that backup on all nodes",
+      version, link_version_min);
 }
 
 std::optional<std::uint16_t> newly_spoken(const Standing& cluster,
@@ -176,7 +198,7 @@ std::optional<std::uint16_t> newly_spoken(const Standing& cluster,
   std::uint16_t by_all = std::numeric_limits<std::uint16_t>::max();
   for (NodeNumber node = 1; node <= nodes_max; ++node)
     if (store_at(cluster, node) != 0) by_all = std::min(by_all, spoken[node - 1u]);
-  if (by_all < link_version_of_versions || by_all <= cluster.version) return std::nullopt;
+  if (by_all <= cluster.version) return std::nullopt;
   return by_all;
 }
 
@@ -187,18 +209,13 @@ std::string encode(const Greeting& greeting) {
   out.u64(greeting.start).u64(greeting.session).boolean(greeting.is_knock);
   write(out, greeting.agreements);
   write(out, greeting.standing);
-  if (greeting.version >= link_version_of_changes) {
-    out.text(greeting.address);
-    write_places(out, greeting.standing);
-  }
-  if (greeting.version >= link_version_of_versions) out.u16(greeting.standing.version);
-  if (greeting.version >= link_version_of_ballots) out.u32(greeting.standing.ballot);
-  if (greeting.version >= link_version_of_settings) write(out, greeting.settings);
-  if (greeting.version >= link_version_of_placement) write_placement(out, greeting.standing);
-  if (greeting.version >= link_version_of_metadata_log) {
-    write_layout(out, greeting.standing.layout);
-    write_report(out, greeting.report);
-  }
+  out.text(greeting.address);
+  write_places(out, greeting.standing);
+  out.u16(greeting.standing.version).u32(greeting.standing.ballot);
+  write(out, greeting.settings);
+  write_placement(out, greeting.standing);
+  write_layout(out, greeting.standing.layout);
+  write_report(out, greeting.report);
   return out.take();
 }
 
@@ -219,19 +236,14 @@ std::optional<Greeting> decode_greeting(std::string_view bytes) {
   greeting.is_knock = in.boolean();
   greeting.agreements = read_settings(in, agreements_max);
   greeting.standing = read_standing(in);
-  if (greeting.version >= link_version_of_changes) {
-    greeting.address = in.text(text_bytes_max);
-    read_places(in, greeting.standing);
-  }
-  if (greeting.version >= link_version_of_versions) greeting.standing.version = in.u16();
-  if (greeting.version >= link_version_of_ballots) greeting.standing.ballot = in.u32();
-  if (greeting.version >= link_version_of_settings)
-    greeting.settings = read_settings(in, settings_max);
-  if (greeting.version >= link_version_of_placement) read_placement(in, greeting.standing);
-  if (greeting.version >= link_version_of_metadata_log) {
-    greeting.standing.layout = read_layout(in);
-    greeting.report = read_report(in);
-  }
+  greeting.address = in.text(text_bytes_max);
+  read_places(in, greeting.standing);
+  greeting.standing.version = in.u16();
+  greeting.standing.ballot = in.u32();
+  greeting.settings = read_settings(in, settings_max);
+  read_placement(in, greeting.standing);
+  greeting.standing.layout = read_layout(in);
+  greeting.report = read_report(in);
   // A newer version may have more to say behind it.
   if (!in.ok() || (greeting.version <= link_version && !in.done())) return std::nullopt;
   return greeting;
@@ -252,9 +264,8 @@ std::string encode(const StandingTold& told) {
   write_places(out, told.standing);
   out.u16(told.standing.version).u32(told.standing.ballot);
   write_placement(out, told.standing);
-  if (told.standing.version >= link_version_of_views) out.u16(told.view);
-  if (told.standing.version >= link_version_of_metadata_log)
-    write_layout(out, told.standing.layout);
+  out.u16(told.view);
+  write_layout(out, told.standing.layout);
   return out.take();
 }
 
@@ -263,10 +274,11 @@ std::optional<StandingTold> decode_standing(std::string_view bytes) {
   StandingTold told;
   told.standing = read_standing(in);
   told.is_listening = in.boolean();
-  if (!in.rest().empty()) read_places(in, told.standing);
-  if (!in.rest().empty()) told.standing.version = in.u16();
-  if (!in.rest().empty()) told.standing.ballot = in.u32();
-  if (!in.rest().empty()) read_placement(in, told.standing);
+  read_places(in, told.standing);
+  told.standing.version = in.u16();
+  told.standing.ballot = in.u32();
+  read_placement(in, told.standing);
+  // 0.5.0 omits these while its cluster is being bootstrapped or has a version below 12.
   if (!in.rest().empty()) told.view = in.u16();
   if (!in.rest().empty()) told.standing.layout = read_layout(in);
   if (!in.ok()) return std::nullopt;
@@ -274,13 +286,7 @@ std::optional<StandingTold> decode_standing(std::string_view bytes) {
 }
 
 std::optional<std::string> mismatch(const Greeting& ours, const Greeting& theirs) {
-  if (!can_talk(ours, theirs)) {
-    const auto versions = [](const Greeting& greeting) {
-      return greeter_name(greeting) + " supports protocol versions " +
-             std::to_string(greeting.version_min) + " to " + std::to_string(greeting.version);
-    };
-    return versions(ours) + ", " + versions(theirs) + ": upgrade one release at a time";
-  }
+  if (!can_talk(ours, theirs)) return version_mismatch(ours, theirs);
   if (ours.cluster != theirs.cluster)
     return differ(ours, theirs, "cluster.name", ours.cluster, theirs.cluster);
   if (auto why = why_too_old(greeter_name(ours), ours.version, theirs.standing)) return why;
@@ -297,9 +303,10 @@ std::optional<std::string> mismatch(const Greeting& ours, const Greeting& theirs
     return "two nodes claim to be " + greeter_name(ours) +
            ": check cluster.node and cluster.first_nodes on both";
   if (theirs.wanted != 0 && theirs.wanted != ours.node)
-    return greeter_name(theirs) + " expected node " + std::to_string(theirs.wanted) +
-           " but reached " + greeter_name(ours) +
-           ": cluster.first_nodes must have the same order on all nodes";
+    return std::format(
+        "{} expected node {} but reached {}: cluster.first_nodes must have the same order on all "
+        "nodes",
+        greeter_name(theirs), theirs.wanted, greeter_name(ours));
   for (const Agreement& own : ours.agreements) {
     const Agreement* same_name = find(theirs.agreements, own.name);
     // A version that does not know it has nothing to say of it.

@@ -18,23 +18,7 @@ namespace usher {
 // when a frame or a record changes, and the other when this program no longer speaks as that one
 // did.
 inline constexpr std::uint16_t link_version = 15;
-inline constexpr std::uint16_t link_version_min = 2;
-// Who speaks less knows of no nodes but the first ones.
-inline constexpr std::uint16_t link_version_of_changes = 3;
-// Who speaks less does not know what all speak (Standing::version).
-inline constexpr std::uint16_t link_version_of_versions = 5;
-// Who speaks less votes in no ballot (ballot.hpp).
-inline constexpr std::uint16_t link_version_of_ballots = 6;
-// For who speaks less a node counts as soon as it has a place (Placement::is_joining).
-inline constexpr std::uint16_t link_version_of_joining = 8;
-// Nor does it tell its settings.
-inline constexpr std::uint16_t link_version_of_settings = 8;
-// Who speaks less knows of no zones, learners, and words on who is to lead.
-inline constexpr std::uint16_t link_version_of_placement = 10;
-// From this version on, nodes share their peer views and address changes.
-inline constexpr std::uint16_t link_version_of_views = 12;
-// From this version on, shard 0 stores membership and placement, and no ballots are held.
-inline constexpr std::uint16_t link_version_of_metadata_log = 12;
+inline constexpr std::uint16_t link_version_min = 14;  // of the previous release
 // What this program speaks: link_version. The tests of upgrades link a program of the next release,
 // with another link_version.cpp.
 [[nodiscard]] std::uint16_t newest_link_version();
@@ -85,6 +69,10 @@ struct StandingTold {
 // read what is written there. nullopt: it could.
 [[nodiscard]] std::optional<std::string> why_too_old(const std::string& node, std::uint16_t spoken,
                                                      const Standing& cluster);
+// Why a node of this release does not start its runtime at that cluster version; nullopt: it may.
+// A peer of the previous release can still be linked to an older node, which could not read what
+// this release writes. This check is why no other code handles versions below link_version_min.
+[[nodiscard]] std::optional<std::string> why_cluster_too_old(std::uint16_t version);
 // What all nodes of that cluster speak, if it is more than they have written down. `spoken`: by
 // each, by number - 1, in the sessions of one of them; 0: there is none, and who is away may come
 // back as he was.

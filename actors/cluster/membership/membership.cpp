@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <format>
 #include <random>
 #include <sstream>
 
-#include "actors/cluster/membership/greeting.hpp"
 #include "actors/cluster/membership/small_file.hpp"
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
@@ -18,9 +18,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// The first form knew of lost disks alone, and its programs still read a cluster that has had no
-// others. The third has what all nodes speak, as none of the programs before it may come back then;
-// the fourth the latest ballot, likewise; the fifth zones, and who is to lead.
+// Only the newest form is written. Form 1 lists replaced disks, 2 all membership changes, 3 adds
+// the cluster version, 4 the ballot, and 5 zones and pinned leaders.
 constexpr std::string_view heading = "usher cluster ";
 constexpr int form_max = 5;
 constexpr std::array<std::string_view, 3> phase_names = {"unfounded", "offered", "founded"};
@@ -29,40 +28,24 @@ constexpr std::array<std::string_view, 6> role_names = {"member", "drained", "le
                                                         "gone",   "joining", "learner"};
 constexpr std::size_t word_of_joining = 4;
 
-bool is_lost_disk(const Placement& place) {
-  return place.role == Role::member && place.address.empty() && !place.is_joining;
-}
-
-int form_of(const Standing& standing) {
-  if (standing.version >= link_version_of_placement) return 5;
-  if (standing.version >= link_version_of_ballots && standing.ballot != 0) return 4;
-  if (standing.version != 0) return 3;
-  return std::all_of(standing.places.begin(), standing.places.end(), is_lost_disk) ? 1 : 2;
-}
-
 std::string or_dash(const std::string& word) { return word.empty() ? "-" : word; }
 
-std::string line_of(const Placement& place, int form) {
-  const std::string word =
-      std::to_string(place.node) + " " + std::to_string(place.count) + " " + to_hex(place.store);
-  if (form == 1) return "replaced " + word + "\n";
+std::string line_of(const Placement& place) {
   const auto role = place.is_joining ? word_of_joining : static_cast<std::size_t>(place.role);
-  return "place " + word + " " + std::string{role_names[role]} + " " +
-         std::to_string(place.let_go_by) + " " + or_dash(place.address) +
-         (form >= 5 ? " " + or_dash(place.zone) : "") + "\n";
+  return std::format("place {} {} {} {} {} {} {}\n", place.node, place.count, to_hex(place.store),
+                     role_names[role], place.let_go_by, or_dash(place.address),
+                     or_dash(place.zone));
 }
 
 std::string line_of(const Leads& leads) {
-  std::string line = "leads " + std::to_string(leads.count) +
-                     (leads.homes.are_spread ? " spread " : " free ") +
-                     std::to_string(leads.homes.moved.size());
-  for (const auto& [shard, node] : leads.homes.moved)
-    line += " " + std::to_string(shard) + " " + std::to_string(node);
+  std::string line =
+      std::format("leads {} {} {}", leads.count, leads.homes.are_spread ? "spread" : "free",
+                  leads.homes.moved.size());
+  for (const auto& [shard, node] : leads.homes.moved) line += std::format(" {} {}", shard, node);
   return line + "\n";
 }
 
-// The layout takes the place of the ballot's label, which 0.2.0 skips. So that release reads the
-// version and refuses the downgrade, instead of calling the file damaged.
+// The layout is stored in place of the ballot's label.
 constexpr std::string_view layout_label = "layout=";
 
 std::string ballot_label(const Layout& layout) {
@@ -89,18 +72,15 @@ std::optional<Layout> layout_in(std::string_view label) {
 
 std::string to_text(const Membership& membership) {
   const Standing& standing = membership.standing;
-  const int form = form_of(standing);
-  std::string text = std::string{heading} + std::to_string(form) + "\n";
-  if (form >= 3) text += "version " + std::to_string(standing.version) + "\n";
-  if (form >= 4)
-    text += ballot_label(standing.layout) + " " + std::to_string(standing.ballot) + "\n";
-  if (form >= 5) text += line_of(standing.leads);
-  text += "name " + membership.cluster + "\nnode " + std::to_string(membership.node) + "\nstore " +
-          to_hex(standing.store) + "\nphase " +
-          std::string{phase_names[static_cast<std::size_t>(standing.phase)]} + "\nstores";
+  std::string text = std::format("{}{}\nversion {}\n", heading, form_max, standing.version);
+  text += std::format("{} {}\n", ballot_label(standing.layout), standing.ballot);
+  text += line_of(standing.leads);
+  text += std::format("name {}\nnode {}\n", membership.cluster, membership.node);
+  text += std::format("store {}\nphase {}\nstores", to_hex(standing.store),
+                      phase_names[static_cast<std::size_t>(standing.phase)]);
   for (const StoreId store : standing.stores) text += " " + to_hex(store);
   text += "\n";
-  for (const Placement& place : standing.places) text += line_of(place, form);
+  for (const Placement& place : standing.places) text += line_of(place);
   return text;
 }
 

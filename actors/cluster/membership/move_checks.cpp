@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <format>
 #include <numeric>
 
 namespace usher {
@@ -91,9 +92,11 @@ std::optional<std::string> disk_risk(const Standing& before, const Standing& aft
     const auto available = static_cast<double>(report->free_bytes);
     const auto reserve = static_cast<double>(report->reserve_bytes);
     if (needed + reserve > available)
-      return name_of(node) + " has too little disk space: it would receive about " +
-             mebibytes_text(needed) + " and must keep " + mebibytes_text(reserve) +
-             " (cluster.disk_reserve), but only " + mebibytes_text(available) + " are free";
+      return std::format(
+          "{} has too little disk space: it would receive about {} and must keep {} "
+          "(cluster.disk_reserve), but only {} are free",
+          name_of(node), mebibytes_text(needed), mebibytes_text(reserve),
+          mebibytes_text(available));
   }
   return std::nullopt;
 }

@@ -1,10 +1,10 @@
 #include "actors/cluster/membership/node_changes.hpp"
 
 #include <algorithm>
+#include <format>
 #include <optional>
 #include <utility>
 
-#include "actors/cluster/membership/greeting.hpp"
 #include "actors/cluster/membership/zones.hpp"
 
 namespace usher {
@@ -59,7 +59,7 @@ class Changer {
     if (auto why = minority()) return no(*why);
     const NodeNumber node = free_place();
     if (node == 0)
-      return no("a cluster has at most " + std::to_string(nodes_max) + " nodes: remove one first");
+      return no(std::format("a cluster has at most {} nodes: remove one first", nodes_max));
     Placement word{.node = node, .store = found->second, .address = address};
     return said(as_newcomer(std::move(word)));
   }
@@ -105,10 +105,6 @@ class Changer {
   }
 
   [[nodiscard]] Answer replicate(std::uint8_t replicas) const {
-    if (own_.version < link_version_of_metadata_log)
-      return no("the replication factor needs cluster version " +
-                std::to_string(link_version_of_metadata_log) +
-                ": upgrade all nodes and unset cluster.version_max");
     if (auto why = minority()) return no(*why);
     Changed changed{0, own_};
     changed.standing.layout.replicas = replicas;
@@ -124,7 +120,7 @@ class Changer {
   }
 
   [[nodiscard]] Answer locate(NodeNumber node, const std::string& zone) const {
-    if (auto why = no_placement()) return no(*why);
+    if (auto why = minority()) return no(*why);
     Placement word = place_at(own_, node);
     if (word.zone == zone || word.role == Role::leaving || word.role == Role::gone)
       return Changed{node, own_};
@@ -133,7 +129,7 @@ class Changer {
   }
 
   [[nodiscard]] Answer revote(NodeNumber node) const {
-    if (auto why = no_placement()) return no(*why);
+    if (auto why = minority()) return no(*why);
     const auto role = wanted_role(own_, node, seen_.are_connected);
     if (!role) return Changed{node, own_};
     if (role == Role::learner)
@@ -155,8 +151,9 @@ class Changer {
     homes.moved[shard] = node;
     if (homes.moved.size() > WantedHomes::moved_max)
       return no(
-          "at most " + std::to_string(WantedHomes::moved_max) +
-          " shards can be moved: undo another move, or reset all with `usher cluster balance`");
+          std::format("at most {} shards can be moved: undo another move, or reset all with `usher "
+                      "cluster balance`",
+                      WantedHomes::moved_max));
     return lead(std::move(homes), node);
   }
 
@@ -167,7 +164,7 @@ class Changer {
   }
 
   [[nodiscard]] Answer lead(WantedHomes homes, NodeNumber about = 0) const {
-    if (auto why = no_placement()) return no(*why);
+    if (auto why = minority()) return no(*why);
     if (homes == own_.leads.homes) return Changed{about, own_};
     return Changed{about, with_word(own_, std::move(homes))};
   }
@@ -205,19 +202,13 @@ class Changer {
     if (node != 0 && node <= nodes_max && store_at(own_, node) != 0) return std::nullopt;
     std::string all;
     for (const NodeNumber each : nodes()) all += (all.empty() ? "" : ", ") + std::to_string(each);
-    return "there is no node " + std::to_string(node) + ": the nodes are " + all;
+    return std::format("there is no node {}: the nodes are {}", node, all);
   }
 
   [[nodiscard]] std::optional<std::string> minority() const {
     if (is_majority(own_, seen_.are_connected)) return std::nullopt;
     return "too few nodes are connected for a quorum: start the missing nodes. If their data is "
            "permanently lost, `usher cluster force` continues with this node's data";
-  }
-
-  [[nodiscard]] std::optional<std::string> no_placement() const {
-    if (own_.version >= link_version_of_placement) return minority();
-    return "not all nodes support protocol version " + std::to_string(link_version_of_placement) +
-           " yet: upgrade them first";
   }
 
   // Who stays must be able to go on, and somebody has to lead.
@@ -235,8 +226,8 @@ class Changer {
              "node, or add one";
     // With a placement, quorum_risk() checks each shard instead.
     if (role == Role::leaving && 2 * here <= stay && !own_.layout.is_placed())
-      return "without " + name_of(node) + " only " + std::to_string(here) + " of " +
-             std::to_string(stay) + " nodes would be connected, which is not a quorum";
+      return std::format("without {} only {} of {} nodes would be connected, which is not a quorum",
+                         name_of(node), here, stay);
     return std::nullopt;
   }
 
@@ -280,7 +271,7 @@ class Changer {
   // Nobody counts on it yet. Among zones, whether it is to vote shows when it has said where it is.
   [[nodiscard]] Placement as_newcomer(Placement word) const {
     word.role = has_zones(own_) ? Role::learner : Role::member;
-    word.is_joining = word.role == Role::member && own_.version >= link_version_of_joining;
+    word.is_joining = word.role == Role::member;
     return word;
   }
 
@@ -333,21 +324,6 @@ std::expected<Changed, std::string> change_nodes(const Standing& own, const Node
       return changer.unmove(change.shard);
   }
   return no("unknown membership change");
-}
-
-std::optional<NodeChange> own_change(const Standing& own, const OwnFacts& facts) {
-  using What = NodeChange::What;
-  const Placement place = place_at(own, facts.self);
-  if (place.role == Role::leaving || place.role == Role::gone) return std::nullopt;
-  const bool has_placement = own.version >= link_version_of_placement;
-  if (has_placement && place.zone != facts.zone)
-    return NodeChange{.what = What::locate, .node = facts.self, .zone = facts.zone};
-  if (place.is_joining && facts.votes_in_all) return NodeChange{What::admit, facts.self};
-  if (has_placement && wanted_role(own, facts.self, facts.are_connected))
-    return NodeChange{What::revote, facts.self};
-  // Or a later node of that number would have them.
-  if (homes_of_nodes(own) != own.leads.homes) return NodeChange{What::forget};
-  return std::nullopt;
 }
 
 Standing forced(const Standing& own, NodeNumber self, const std::function<StoreId()>& draw) {

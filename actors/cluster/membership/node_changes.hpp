@@ -22,7 +22,7 @@ struct NodeChange {
     undrain,
     remove,     // it loses its votes, then its place
     replicate,  // sets the replication factor
-    // What a node says of itself (own_change).
+    // What needs no operator (reconcile() in revisions.hpp).
     admit,   // it votes in all shards, and counts from now on
     locate,  // it is in that zone
     revote,  // it becomes a learner, or a voter, as the zones want it
@@ -31,7 +31,7 @@ struct NodeChange {
     unbalance,  // as the nodes find it best, likewise
     move,       // that node leads that shard
     unmove,     // that shard is led as all others are
-    forget,     // and so are all that were moved to a node that has gone (own_change)
+    forget,     // and so are all that were moved to a node that has gone
   };
   What what = What::add;
   NodeNumber node = 0;
@@ -39,7 +39,6 @@ struct NodeChange {
   std::string zone = {};
   ShardNumber shard = 0;
   std::uint8_t replicas = replicas_all;
-  [[nodiscard]] bool is_of_leads() const { return what >= What::balance; }
 };
 
 // By whoever is asked, a moment ago.
@@ -61,16 +60,6 @@ struct Changed {
 [[nodiscard]] std::expected<Changed, std::string> change_nodes(const Standing& own,
                                                                const NodeChange& change,
                                                                const NodesSeen& seen);
-
-// What only a node itself knows, or may say as it is there to say it.
-struct OwnFacts {
-  NodeNumber self = 0;
-  std::string zone;                 // of its settings
-  bool votes_in_all = false;        // shards
-  std::vector<bool> are_connected;  // by number - 1, this node among them
-};
-// nullopt: nothing. Deprecated with the ballots: use reconcile() in revisions.hpp.
-[[nodiscard]] std::optional<NodeChange> own_change(const Standing& own, const OwnFacts& facts);
 
 // Another cluster, in which this node alone has a vote. The others keep their places, as learners
 // whose disks are lost: so all settings stay right, and none of the former stores is ever let in.

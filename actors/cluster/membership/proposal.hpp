@@ -22,6 +22,8 @@ class Proposal {
   Proposal(NodeChange change, std::uint64_t id, std::int64_t now_ms)
       : change_(std::move(change)), id_(id), due_ms_(now_ms + proposal_ms_max) {}
 
+  [[nodiscard]] const NodeChange& change() const { return change_; }
+
   struct Next {
     std::optional<Standing> send;
     // The node that the change was about. Failure::unavailable is a refusal; after

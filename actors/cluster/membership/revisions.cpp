@@ -1,10 +1,10 @@
 #include "actors/cluster/membership/revisions.hpp"
 
 #include <algorithm>
+#include <format>
 #include <set>
 #include <utility>
 
-#include "actors/cluster/membership/greeting.hpp"
 #include "actors/cluster/membership/move_checks.hpp"
 #include "actors/cluster/membership/planner.hpp"
 #include "actors/cluster/membership/shard_members.hpp"
@@ -79,9 +79,9 @@ void raise_revision(const Standing& before, Standing& after) {
   if (affects_shards) after.layout.placed_at = after.layout.revision;
 }
 
-// A node reports only at a cluster version that allows no more ballots, and after it has shared its
-// records. So a quorum of reports means that every acknowledged ballot is known here.
-bool can_take_over_from_ballots(const Standing& cluster, const ClusterFacts& facts) {
+// A node reports after it has shared its records, and only at a supported cluster version. So a
+// quorum of reports means that every change from before the log is known here (migration.hpp).
+bool can_write_first_revision(const Standing& cluster, const ClusterFacts& facts) {
   return is_majority(cluster, facts.are_connected()) && facts.have_all_reported();
 }
 
@@ -145,9 +145,10 @@ std::expected<Changed, std::string> revise(const Standing& cluster, const NodeCh
   }
   if (change.what == NodeChange::What::replicate && has_surplus_nodes(after) &&
       !is_partially_replicated(after))
-    return std::unexpected("with " + std::to_string(change.replicas) +
-                           " replicas, the loss of one zone would cost shards their quorum: add "
-                           "nodes to the smaller zones, or use 3 replicas");
+    return std::unexpected(
+        std::format("with {} replicas, the loss of one zone would cost shards their quorum: add "
+                    "nodes to the smaller zones, or use 3 replicas",
+                    change.replicas));
   update_targets(cluster, after, facts);
   if (auto why = quorum_risk(cluster, after, change, facts))
     return std::unexpected(*std::move(why));
@@ -158,9 +159,8 @@ std::expected<Changed, std::string> revise(const Standing& cluster, const NodeCh
 
 std::optional<Standing> reconcile(const Standing& cluster, const ClusterFacts& facts) {
   using Kind = NodeChange::What;
-  if (cluster.version < link_version_of_metadata_log) return std::nullopt;
   const bool is_first = cluster.layout.revision == 0;
-  if (is_first && !can_take_over_from_ballots(cluster, facts)) return std::nullopt;
+  if (is_first && !can_write_first_revision(cluster, facts)) return std::nullopt;
 
   Standing after = cluster;
   for (Placement& place : after.places)

@@ -21,7 +21,7 @@ namespace usher {
                                                          const NodeChange& change,
                                                          const NodesSeen& seen, ClusterFacts facts);
 
-// What needs no operator: the handover from ballots, zones, and the ends of joins and removals.
+// What needs no operator: the first revision, zones, and the ends of joins and removals.
 // It depends on no memory, so any leader of shard 0 continues after a crash. nullopt: nothing.
 [[nodiscard]] std::optional<Standing> reconcile(const Standing& cluster, const ClusterFacts& facts);
 

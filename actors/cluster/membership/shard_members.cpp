@@ -85,15 +85,4 @@ NodeNumber missing_second(const Standing& standing, const std::vector<bool>& are
   return counted == 1 ? missing : NodeNumber{0};
 }
 
-std::vector<NodeNumber> to_let_go(const Standing& standing, NodeNumber self, const Store& store,
-                                  ShardNumber shard_count) {
-  std::vector<NodeNumber> nodes;
-  if (!has_vote(place_at(standing, self).role)) return nodes;
-  for (const Placement& place : standing.places)
-    if (place.role == Role::leaving && !has_let_go(place, self) &&
-        !may_vote(store, shard_count, standing.stores.front(), replica_at(standing, place.node)))
-      nodes.push_back(place.node);
-  return nodes;
-}
-
 }  // namespace usher

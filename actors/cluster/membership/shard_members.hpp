@@ -28,11 +28,6 @@ namespace usher {
                                                         const std::vector<std::size_t>& votes,
                                                         bool is_connected);
 
-// The nodes that leave and that this one, by its store, counts in no shard any more, but has not
-// said so yet. Deprecated with the ballots: use removal_awaits() in shard_health.hpp.
-[[nodiscard]] std::vector<NodeNumber> to_let_go(const Standing& standing, NodeNumber self,
-                                                const Store& store, ShardNumber shard_count);
-
 // Who was joining a cluster of one, and is away; 0: nobody. Nothing counts on it yet but the shards
 // that have given it a vote: of two, each is needed.
 [[nodiscard]] NodeNumber missing_second(const Standing& standing,

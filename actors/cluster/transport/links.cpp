@@ -125,8 +125,6 @@ void Links::change(NodeChange what, Done done) {
   caf::anon_send(switchboard_, ChangeNodes{std::move(what), std::move(done)});
 }
 
-void Links::let_go(NodeNumber node) { caf::anon_send(switchboard_, LetGo{node}); }
-
 void Links::share_report(NodeReport report) {
   const std::lock_guard lock{state_->mutex};
   state_->reports[state_->self] = std::move(report);

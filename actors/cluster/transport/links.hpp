@@ -129,8 +129,6 @@ class Links final : public Peers {
   // `done` is called by the links' thread, and must not block.
   using Done = Callback<NodeNumber>;
   void change(NodeChange what, Done done);
-  // This node counts that one no longer, in no shard: it was told to leave.
-  void let_go(NodeNumber node);
 
   // For the metadata log (metadata_log.hpp).
   void share_report(NodeReport report);

@@ -9,7 +9,6 @@
 
 #include <algorithm>
 
-#include "base/byte_order_mark.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {
@@ -19,7 +18,6 @@ constexpr std::string_view purpose = "usher links 1";  // of the key that is mad
 constexpr std::string_view identity = "usher";         // there is one key only
 const auto* const identity_bytes = reinterpret_cast<const unsigned char*>(identity.data());
 constexpr std::size_t key_bytes = 32;
-constexpr std::size_t client_hello_bytes_max = 4'096;
 constexpr const char* cipher = "TLS_AES_128_GCM_SHA256";
 constexpr std::array<unsigned char, 2> cipher_number = {0x13, 0x01};
 
@@ -77,9 +75,7 @@ int find_key(SSL* tls, const unsigned char* name, std::size_t name_size, SSL_SES
 }  // namespace
 
 ChannelKey::ChannelKey(std::string_view secret)
-    : key_(derive(secret)),
-      alternate_(derive(with_bom_toggled(secret))),
-      context_(SSL_CTX_new(TLS_method())) {
+    : key_(derive(secret)), context_(SSL_CTX_new(TLS_method())) {
   INVARIANT(context_ != nullptr && SSL_CTX_set_min_proto_version(context_, TLS1_3_VERSION) == 1 &&
             SSL_CTX_set_ciphersuites(context_, cipher) == 1);
   SSL_CTX_set_session_cache_mode(context_, SSL_SESS_CACHE_OFF);
@@ -94,12 +90,16 @@ ChannelKey::ChannelKey(std::string_view secret)
 ChannelKey::~ChannelKey() {
   SSL_CTX_free(context_);
   OPENSSL_cleanse(key_.data(), key_.size());
-  OPENSSL_cleanse(alternate_.data(), alternate_.size());
 }
 
 SecureChannel::SecureChannel(const ChannelKey& key, Side side, std::uint64_t words_for_each_key)
-    : key_(key), may_retry_(side == Side::answers), words_for_each_key_(words_for_each_key) {
-  start_tls(key.key_.data());
+    : tls_(SSL_new(key.context_)),
+      from_network_(BIO_new(BIO_s_mem())),
+      to_network_(BIO_new(BIO_s_mem())),
+      words_for_each_key_(words_for_each_key) {
+  INVARIANT(tls_ != nullptr && from_network_ != nullptr && to_network_ != nullptr);
+  SSL_set_bio(tls_, from_network_, to_network_);
+  SSL_set_app_data(tls_, const_cast<unsigned char*>(key.key_.data()));  // only read
   if (side == Side::dials) {
     SSL_set_connect_state(tls_);
     (void)shake_hands();  // says the first word
@@ -110,35 +110,10 @@ SecureChannel::SecureChannel(const ChannelKey& key, Side side, std::uint64_t wor
 
 SecureChannel::~SecureChannel() { SSL_free(tls_); }
 
-void SecureChannel::start_tls(const unsigned char* key) {
-  SSL_free(tls_);
-  tls_ = SSL_new(key_.context_);
-  from_network_ = BIO_new(BIO_s_mem());
-  to_network_ = BIO_new(BIO_s_mem());
-  INVARIANT(tls_ != nullptr && from_network_ != nullptr && to_network_ != nullptr);
-  SSL_set_bio(tls_, from_network_, to_network_);
-  SSL_set_app_data(tls_, const_cast<unsigned char*>(key));  // only read
-}
-
-// OpenSSL checks one key per handshake, so the ClientHello is replayed into a fresh one. The alert
-// of the failed attempt is discarded unsent.
-bool SecureChannel::retry_with_alternate_key() {
-  if (!may_retry_ || end_ != End::other_key) return false;
-  may_retry_ = false;
-  end_ = End::not_yet;
-  start_tls(key_.alternate_.data());
-  SSL_set_accept_state(tls_);
-  BIO_write(from_network_, hello_.data(), static_cast<int>(hello_.size()));
-  return shake_hands();
-}
-
 bool SecureChannel::receive(std::string_view bytes, std::string& said) {
   if (end_ != End::not_yet) return false;
   BIO_write(from_network_, bytes.data(), static_cast<int>(bytes.size()));
-  may_retry_ = may_retry_ && BIO_number_written(to_network_) == 0 &&
-               hello_.size() + bytes.size() <= client_hello_bytes_max;
-  if (may_retry_) hello_ += bytes;
-  if (!is_open_ && !shake_hands() && !retry_with_alternate_key()) return false;
+  if (!is_open_ && !shake_hands()) return false;
   if (!is_open_) return true;
   std::array<char, SSL3_RT_MAX_PLAIN_LENGTH> words;
   std::size_t size = 0;

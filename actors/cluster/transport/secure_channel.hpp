@@ -29,7 +29,6 @@ class ChannelKey {
  private:
   friend class SecureChannel;
   std::array<unsigned char, 32> key_{};
-  std::array<unsigned char, 32> alternate_{};  // derived from with_bom_toggled(secret)
   ssl_ctx_st* context_;
 };
 
@@ -64,17 +63,12 @@ class SecureChannel {
   [[nodiscard]] End end() const { return end_; }
 
  private:
-  void start_tls(const unsigned char* key);
   [[nodiscard]] bool shake_hands();
-  [[nodiscard]] bool retry_with_alternate_key();
   [[nodiscard]] bool fail();
 
-  const ChannelKey& key_;
-  ssl_st* tls_ = nullptr;
-  bio_st* from_network_ = nullptr;  // both belong to tls_
-  bio_st* to_network_ = nullptr;
-  bool may_retry_;     // only the answering side, once
-  std::string hello_;  // received so far, for that retry
+  ssl_st* tls_;
+  bio_st* from_network_;  // both belong to tls_
+  bio_st* to_network_;
   const std::uint64_t words_for_each_key_;
   std::uint64_t words_ = 0;  // records under this key, at least
   bool is_open_ = false;

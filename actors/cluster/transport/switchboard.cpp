@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <caf/actor_system.hpp>
+#include <format>
 #include <system_error>
 #include <thread>
 
@@ -25,8 +26,8 @@ NodeNumber first_nodes_of(const LinkOptions& options) {
   return static_cast<NodeNumber>(stores.empty() ? options.nodes.size() : stores.size());
 }
 
-// How the refusal of a second process begins, in all releases; and where the first one is known to
-// run still. Former releases never know that, and go by the words up to the colon.
+// How the refusal of a second process begins; and where the first one is known to run still.
+// Peers match these prefixes.
 std::string words_for_twin(NodeNumber node) { return name_of(node) + " runs twice"; }
 std::string words_for_proven_twin(NodeNumber node) {
   return words_for_twin(node) + ", with the same data: both answer, ";
@@ -185,8 +186,8 @@ void Switchboard::end(Connection& connection, const std::string& why, How how) {
   }
   founding_.lose(node);
   if (options_.inform && !why.empty())
-    options_.inform("session " + std::to_string(connection.number) + " with " + name_of(node) +
-                    " has ended: the connection " + why);
+    options_.inform(std::format("session {} with {} has ended: the connection {}",
+                                connection.number, name_of(node), why));
   if (std::exchange(them.is_told, false) && listener_.on_session) listener_.on_session(node, 0);
   dial_later(node);
 }
@@ -453,8 +454,7 @@ void Switchboard::open(const ConnectionPtr& connection) {
     state_->reports[node].reset();
   }
   if (options_.inform)
-    options_.inform("session " + std::to_string(connection->number) + " with " + name_of(node) +
-                    " is open");
+    options_.inform(std::format("session {} with {} is open", connection->number, name_of(node)));
   compare_settings(node, connection->settings);
   tell_time(*connection);
   say(*connection, WireKind::standing, standing_frame());
@@ -677,7 +677,6 @@ caf::actor spawn_switchboard(caf::actor_system& system, std::shared_ptr<LinkStat
         [=](links::LookedUp& found) { board->looked_up(found); },
         [=](ListenNow& now) { board->listen(std::move(now.listener)); },
         [=](ChangeNodes& now) { board->change(std::move(now.what), std::move(now.done)); },
-        [=](LetGo now) { board->let_go(now.node); },
         [=](const AdoptRevision& now) { board->adopt(now.committed); },
         [=](const HangUp& now) { board->hang_up(now.done); },
         [=](links::Farewell) { board->leave(); },

@@ -25,9 +25,6 @@ struct ChangeNodes {
   NodeChange what;
   Links::Done done;
 };
-struct LetGo {  // of a node that leaves
-  NodeNumber node;
-};
 struct AdoptRevision {
   Standing committed;
 };
@@ -40,6 +37,5 @@ struct HangUp {
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::SomethingWaits)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::ListenNow)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::ChangeNodes)
-CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::LetGo)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::AdoptRevision)
 CAF_ALLOW_UNSAFE_MESSAGE_TYPE(usher::HangUp)

@@ -36,7 +36,8 @@ std::optional<NodeReport> Switchboard::own_report() const {
 
 void Switchboard::send_report(Connection& connection) {
   const auto report = own_report();
-  if (!report || !uses_metadata_log() || state_->of(connection.node).line.is_congested()) return;
+  if (!report || state_->of(connection.node).line.is_congested()) return;
+  if (founding_.own().version < link_version_min) return;  // see can_write_first_revision()
   ByteWriter out;
   write_report(out, *report);
   say(connection, WireKind::report, out.view());

@@ -110,10 +110,10 @@ std::optional<Standing> Switchboard::next_standing() const {
     // Whoever holds an offer helps to found: each of them may be the one that is missed.
     const bool founds = !founding_.is_founded() &&
                         (next->phase == Phase::offered || next->stores.front() == next->store);
-    // The replication factor travels with the version, so the first revision cannot miss it.
-    if (founds && next->phase == Phase::founded && options_.replicas != replicas_all &&
-        newer_version(*next) >= link_version_of_metadata_log) {
-      next->version = *newer_version(*next);
+    // A new cluster has its version at once, so it can start even if a node is lost right now. The
+    // replication factor travels with it, so the first revision cannot miss it.
+    if (founds && next->phase == Phase::founded) {
+      next->version = newer_version(*next).value_or(0);
       next->layout.replicas = options_.replicas;
     }
     return founds && founds_from_ms_ != 0 ? std::nullopt : next;
@@ -195,40 +195,22 @@ void Switchboard::change(NodeChange what, Links::Done done) {
   };
   if (!founding_.is_founded())
     return no(Failure::unavailable, "the cluster is not bootstrapped yet");
-  for (NodeNumber node = 1; node <= nodes_max; ++node)
-    if (const auto session = peer(node).session; session &&
-                                                 session->version < link_version_of_changes &&
-                                                 what.what != NodeChange::What::replace)
-      return no(Failure::unavailable, name_of(node) + " runs an older version: upgrade it first");
   if (changes_.size() >= changes_max)
     return no(Failure::overloaded, "too many membership changes are in progress: retry later");
-  changes_.push_back(
-      {Ballot{what, now_ms()}, Proposal{what, new_store_id(), now_ms()}, std::move(done)});
+  changes_.push_back({Proposal{std::move(what), new_store_id(), now_ms()}, std::move(done)});
   pursue_changes();
-}
-
-std::optional<Answered<NodeNumber>> Switchboard::hold(Ballot& ballot) {
-  while (!uses_metadata_log()) {
-    auto next = ballot.next(founding_, nodes_seen(), now_ms());
-    if (!next.keep) return std::move(next.outcome);
-    if (!keep(*next.keep))
-      return std::unexpected(Refusal{
-          Failure::unknown, 0, "this node failed to persist the change: retry on another node"});
-    advance();
-  }
-  return std::nullopt;
 }
 
 void Switchboard::pursue_changes() {
   while (!changes_.empty()) {
     Change& first = changes_.front();
-    auto outcome = uses_metadata_log() ? propose(first.proposal) : hold(first.ballot);
+    auto outcome = propose(first.proposal);
     if (!outcome) return;
     const Change ended = std::move(first);
     changes_.pop_front();
-    if (*outcome) newcomers_.erase(ended.ballot.change().address);
-    if (*outcome && (uses_metadata_log() || ended.ballot.has_spoken()) && options_.inform)
-      options_.inform(words_for(ended.ballot.change(), place_at(founding_.own(), **outcome)));
+    if (*outcome) newcomers_.erase(ended.proposal.change().address);
+    if (*outcome && options_.inform)
+      options_.inform(words_for(ended.proposal.change(), place_at(founding_.own(), **outcome)));
     ended.done(*std::move(outcome));
   }
 }
@@ -248,12 +230,6 @@ NodesSeen Switchboard::nodes_seen() const {
   }
   for (const auto& [at, refused] : refused_) seen.refused[at] = refused.why;
   return seen;
-}
-
-void Switchboard::let_go(NodeNumber node) {
-  if (uses_metadata_log()) return;
-  const Standing now = with_let_go(founding_.own(), node, options_.self);
-  if (now != founding_.own() && keep(now)) advance();
 }
 
 void Switchboard::tell_standing() {
@@ -361,9 +337,6 @@ void Switchboard::hear_newcomer(Connection& connection, const Greeting& theirs) 
   refused_.erase(at);
   if (!founding_.is_founded()) return no("the cluster is not bootstrapped yet");
   if (const NodeNumber node = node_of_store(founding_.own(), theirs.standing.store)) {
-    const Standing& own = founding_.own();
-    if (uses_metadata_log() ? own.layout.revision == 0 : !founding_.is_settled(place_at(own, node)))
-      return no("the node is being added: waiting for a quorum to store the change");
     Greeting ours = greeting();
     ours.wanted = node;
     say(connection, WireKind::greeting, encode(ours));
@@ -381,7 +354,7 @@ void Switchboard::hear_newcomer(Connection& connection, const Greeting& theirs) 
   newcomers_[at] = {theirs.standing.store, now_ms(), theirs.report};
   look_at_nodes();
   no(what);
-  // So that it knocks at all of them, and an operator can ask any. Former releases read no further.
+  // So that it knocks at all of them, and an operator can ask any.
   Standing all = founding_.own();
   all.places.clear();
   const auto addresses = addresses_now();

@@ -22,7 +22,6 @@
 #include <utility>
 #include <vector>
 
-#include "actors/cluster/membership/ballot.hpp"
 #include "actors/cluster/membership/membership.hpp"
 #include "actors/cluster/membership/proposal.hpp"
 #include "actors/cluster/transport/addresses.hpp"
@@ -67,7 +66,6 @@ class Switchboard {
   void send_what_waits();
   void listen(PeerListener listener);
   void change(NodeChange what, Links::Done done);
-  void let_go(NodeNumber node);
   void adopt(const Standing& committed);
   void hang_up(std::shared_ptr<std::promise<void>> done);
   void leave();
@@ -134,13 +132,9 @@ class Switchboard {
   [[nodiscard]] NodesSeen nodes_seen() const;
   [[nodiscard]] std::vector<std::string> addresses_now() const;
   void pursue_changes();
-  [[nodiscard]] std::optional<Answered<NodeNumber>> hold(Ballot& ballot);
   [[nodiscard]] std::optional<std::uint16_t> newer_version(const Standing& cluster) const;
   void log_revision(const Standing& before) const;
   // switchboard_metadata.cpp
-  [[nodiscard]] bool uses_metadata_log() const {
-    return founding_.own().version >= link_version_of_metadata_log;
-  }
   [[nodiscard]] std::optional<Answered<NodeNumber>> propose(Proposal& proposal);
   void hear_proposal(NodeNumber from, std::string_view bytes);
   [[nodiscard]] std::optional<NodeReport> own_report() const;
@@ -207,8 +201,7 @@ class Switchboard {
   };
   std::map<std::string, Refused> refused_;  // likewise: who has an empty store, and does not fit
   struct Change {
-    Ballot ballot;
-    Proposal proposal;  // takes over when the cluster version rises
+    Proposal proposal;
     Links::Done done;
   };
   std::deque<Change> changes_;  // the first one is in progress, the others wait

@@ -16,7 +16,7 @@ void Switchboard::share_view() {
   for (NodeNumber node = 1; node <= nodes_max; ++node)
     if (is_heard(node)) view |= view_bit(node);
   const bool has_changed = state_->of(options_.self).view.exchange(view) != view;
-  if (has_changed && founding_.own().version >= link_version_of_views) tell_standing();
+  if (has_changed) tell_standing();
 }
 
 // From the node itself, or from a peer that is connected to it now. Stored addresses of other peers
@@ -34,7 +34,6 @@ std::string Switchboard::reported_address(NodeNumber node) const {
 
 std::optional<Standing> Switchboard::with_reported_addresses() const {
   const Standing& own = founding_.own();
-  if (own.version < link_version_of_views) return std::nullopt;
   for (NodeNumber node = 1; node <= nodes_max; ++node) {
     if (store_at(own, node) == 0) continue;
     std::string known = place_at(own, node).address;

@@ -14,7 +14,7 @@
 
 namespace usher {
 
-// A sync of its sender takes long. Nodes of former releases pass over it, and say none.
+// A sync of its sender takes long.
 struct SlowWord {};
 
 struct DiskPatience {

@@ -148,7 +148,6 @@ NodeNumber Homes::of(ShardNumber shard) const {
       return node;
   }
   if (!are_spread()) return first_;
-  if (!keeps_shares_) return nodes_[shard % nodes_.size()];
   const NodeNumber owner = shares_[shard];
   return can_lead(owner) ? owner : stand_in_for(owner, shard);
 }

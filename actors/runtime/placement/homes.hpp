@@ -34,15 +34,11 @@ struct HomeWord {
   bool operator==(const HomeWord&) const = default;
 };
 
-// Whom a node hears. Nodes of former releases pass over it, and say none.
+// Whom a node hears.
 struct HeardWord {
   std::uint16_t nodes = 0;  // a bit for each, the lowest for node 1
   bool operator==(const HeardWord&) const = default;
 };
-
-// Who speaks less (actors/cluster/membership/greeting.hpp) deals all shards anew whenever the nodes
-// are others.
-inline constexpr std::uint16_t link_version_of_shares = 11;
 
 // Whose share each shard is. `nodes`: those that may lead, ascending, never none. Shares differ by
 // one shard at most. The founders have theirs by turns; each further place takes from those before
@@ -67,8 +63,6 @@ class Homes {
   void know(std::vector<NodeNumber> nodes);
   // PlacementMap::targets. If a node that may lead lacks a shard, leaders are always spread.
   void place(ReplicaMap targets);
-  // The version of the links that all nodes speak: they must deal alike.
-  void speak(std::uint16_t version) { keeps_shares_ = version >= link_version_of_shares; }
   void want(WantedHomes wanted) { wanted_ = std::move(wanted); }
   void hear(NodeNumber node, const HomeWord& word);
   void hear(NodeNumber node, const HeardWord& word) { known_[node].hears = word; }
@@ -106,7 +100,6 @@ class Homes {
   std::vector<NodeNumber> shares_;  // by shard
   ReplicaMap targets_;
   bool is_partial_ = false;
-  bool keeps_shares_ = true;
   WantedHomes wanted_;
   std::vector<Node> known_;           // by number, this node among them
   std::vector<unsigned> missed_for_;  // likewise: looks in which it was, less those in which not

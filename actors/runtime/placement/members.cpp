@@ -151,16 +151,6 @@ Replicas first_replicas(NodeNumber nodes) {
   return replicas;
 }
 
-// Where nothing has changed since the founding, it was not even made a learner yet. Where that
-// can't be read, nobody knows.
-bool may_vote(const Store& store, ShardNumber shard_count, ClusterId cluster, ReplicaId replica) {
-  for (ShardNumber shard = 0; shard < shard_count; ++shard) {
-    const auto members = read_members(store, shard, cluster).value_or(std::nullopt);
-    if (!members || has(members->voters, replica)) return true;
-  }
-  return false;
-}
-
 bool is_one_more_to_wait_for(const MemberChange& change) {
   return change.kind == EntryKind::add_voter && change.after.voters.size() % 2 == 0;
 }

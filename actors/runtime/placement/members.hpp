@@ -90,11 +90,6 @@ void put_members(WriteBatch& batch, ShardNumber shard, const consensus::Members&
     const Store& store, ShardNumber shard, ClusterId cluster);
 void put_replica_id(WriteBatch& batch, ShardNumber shard, ReplicaId replica, ClusterId cluster);
 
-// Whether that one, which is to leave, may still vote in some shard, as far as this store has
-// applied their logs.
-[[nodiscard]] bool may_vote(const Store& store, ShardNumber shard_count, ClusterId cluster,
-                            ReplicaId replica);
-
 // What has to be changed next, as the shard's leader sees it, so that the members are `wanted`: who
 // is dead goes first, as nothing that counts depends on it; who is new gets a vote when it has
 // nearly everything; and who is alive loses its vote behind that. Nobody loses it if too few of the

@@ -227,10 +227,7 @@ void RemoteQueries::ask_node(NodeNumber node, const QueryRequest& request,
 void RemoteQueries::send(NodeNumber node, const QueryRequest& request, DurationMs timeout_ms,
                          Callback<Told> done) {
   std::string bytes = encode(request);
-  const bool is_supported =
-      node == runtime().cluster.self || cluster_version >= link_version_of_queries;
-  if (!is_supported || bytes.size() > query_request_bytes_max)
-    return done(failed_with(Failure::unavailable));
+  if (bytes.size() > query_request_bytes_max) return done(failed_with(Failure::unavailable));
   const TimeMs deadline = runtime().clock.now_ms() + timeout_ms;
   if (!runtime().forwarding) return serve(bytes, deadline, std::move(done));
   runtime().forwarding->ask_replica(node, std::move(bytes), deadline, std::move(done));

@@ -60,8 +60,6 @@ struct CopyPiece {  // none: they are not there yet
 struct CopyFailed {
   ShardNumber shard = 0;
 };
-// The first version whose fences name their shards.
-inline constexpr std::uint16_t link_version_of_narrow_fences = 14;
 struct RoundAsk {
   std::uint64_t number = 0;
   ShardSet shards = {};  // empty: all that the receiver leads
@@ -74,7 +72,7 @@ struct RoundAnswer {  // of the shards that are led there
   };
   std::vector<Committed> shards;
 };
-// Nothing that counts hangs on it, and nodes of former releases pass over it.
+// Nothing that counts hangs on it.
 struct AppliedWord {
   std::vector<LogIndex> ends;  // by shard
 };

@@ -89,8 +89,7 @@ struct NodeStores {
   std::function<void(const Witnesses&)> show = {};
   // Likewise: how much of its processors this node uses, in percent. Empty: nothing.
   std::function<std::uint8_t()> busy = {};
-  std::function<WantedHomes()> homes = {};      // likewise. Empty: nobody wants anything
-  std::function<std::uint16_t()> version = {};  // of the links, of all nodes. Empty: the newest
+  std::function<WantedHomes()> homes = {};  // likewise. Empty: nobody wants anything
   // Told why, when this store is found to be an old copy. It must not be started again: sooner or
   // later nobody is there who knows, or its past has forgotten the start that they know of.
   std::function<void(const std::string&)> condemn = {};

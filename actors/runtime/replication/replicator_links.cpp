@@ -440,7 +440,6 @@ void Replicator::trim_logs() {
 
 void Replicator::ask_about_homes() {
   if (stores_.homes) homes_.want(stores_.homes());
-  if (stores_.version) homes_.speak(stores_.version());
 }
 
 void Replicator::look_at_disk() {

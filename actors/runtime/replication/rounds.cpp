@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "actors/runtime/codec/forms.hpp"
 #include "consensus/operations.hpp"
 
 namespace usher {
@@ -187,8 +186,7 @@ void Rounds::ask_all(All& all, bool is_repeat) {
   all.asked = ticks_;
   if (leaders.none()) return;
   if (is_repeat || leaders[0]) leaders.set();
-  if (ask.shards.size() == count() || cluster_version < link_version_of_narrow_fences)
-    ask.shards.clear();
+  if (ask.shards.size() == count()) ask.shards.clear();
   for (NodeNumber node = 1; node <= options_.nodes; ++node)
     if (node != options_.self && leaders[node]) letters_.push_back({node, ask});
 }

@@ -16,15 +16,6 @@ namespace usher {
 // An ask that has longer to go is asked with this: a clock that was set must not make it wait on.
 inline constexpr DurationMs ask_ms_max = 3'600'000;
 
-// Of what nodes say to each other (peers.hpp). Who speaks less knows of no asks for records.
-inline constexpr std::uint16_t link_version_of_comparisons = 5;
-// Who speaks less takes no news.
-inline constexpr std::uint16_t link_version_of_news = 8;
-// The first version with remote queries.
-inline constexpr std::uint16_t link_version_of_queries = 12;
-// The first version whose asks and answers carry the sender's Journal::known_stamp().
-inline constexpr std::uint16_t link_version_of_stamps = 13;
-
 struct AskFrame {
   enum class What : std::uint8_t {
     ask = 1,         // `to` an aggregate's stream: a command

@@ -38,10 +38,6 @@ constexpr DurationMs farewell_ms = 1'000;
 
 std::unexpected<Refusal> refused(Failure why) { return std::unexpected(Refusal{why, 0, {}}); }
 
-CommitStamp stamp_for(const Runtime& runtime, std::uint16_t peer_version) {
-  return peer_version >= link_version_of_stamps ? runtime.journal.known_stamp() : 0;
-}
-
 // For a node itself, and for no aggregate.
 class Question final : public Errand {
  public:
@@ -202,10 +198,7 @@ void Forwarding::ask_node(NodeNumber node, AskFrame::What what, std::string body
   // The caller of these tries another replica.
   const bool reads_replica =
       what == AskFrame::What::query || what == AskFrame::What::replica_export;
-  std::uint16_t version = reads_replica ? link_version_of_queries : link_version_of_comparisons;
-  if (what == AskFrame::What::lines) version = link_version_of_traces;
-  if ((reads_replica && is_closed_) ||
-      (node != runtime_.cluster.self && versions_.at(node) < version))
+  if ((reads_replica && is_closed_) || (node != runtime_.cluster.self && versions_.at(node) == 0))
     return done(refused(Failure::unavailable));
   AskFrame frame;
   frame.what = what;
@@ -239,7 +232,7 @@ void Forwarding::tell_others(const std::string& news) {
   frame.body = news;
   const TimeMs deadline = runtime_.clock.now_ms() + news_ms_max;
   for (NodeNumber node = 1; node <= nodes_max; ++node)
-    if (node != runtime_.cluster.self && versions_[node] >= link_version_of_news)
+    if (node != runtime_.cluster.self && is_connected(node))
       forward(std::make_shared<Question>(ShardNumber{0}, Errand::Manner{}, node, frame,
                                          [](const Answered<Told>&) {}),
               deadline);
@@ -293,8 +286,8 @@ void Forwarding::send(ErrandPtr errand, NodeNumber to, DurationMs now) {
   AskFrame frame = errand->frame();
   frame.number = number;
   frame.left_ms = errand->ends_ms_ - now;
-  if (versions_[to] >= link_version_of_traces) frame.trace = errand->trace_;
-  frame.stamp = stamp_for(runtime_, versions_[to]);
+  frame.trace = errand->trace_;
+  frame.stamp = runtime_.journal.known_stamp();
   if (runtime_.cluster.peers->send(to, FrameKind::ask, encode(frame))) {
     runtime_.gauges.asks_forwarded.fetch_add(1, std::memory_order_relaxed);
   } else if (auto unsent = take(number, to)) {  // else its session has ended meanwhile
@@ -368,7 +361,7 @@ void Forwarding::on_ask(NodeNumber from, const std::string& bytes) {
     return note("a request with an invalid sender or ID");
   // Whoever waits for one that no link takes asks again, or hears that nobody knows.
   const auto send_back = [this, from, number](Answered<Told> told) {
-    const AnswerFrame frame{number, std::move(told), stamp_for(runtime_, versions_[from])};
+    const AnswerFrame frame{number, std::move(told), runtime_.journal.known_stamp()};
     static_cast<void>(runtime_.cluster.peers->send(from, FrameKind::answer, encode(frame)));
   };
   if (is_closed_)
