@@ -27,7 +27,7 @@ http::Reply if_allowed(http::Context& context, const Request& request, const Clu
   if (route.is_operators_alone && !http::is_operator(context.options.auth, request))
     co_return http::not_authorized();
   co_await http::caller_of(context, request, Scope::cluster);
-  co_return co_await http::reply_of(route.handler, request);
+  co_return co_await route.handler(request);
 }
 
 }  // namespace
@@ -42,9 +42,7 @@ void add_cluster_routes(http::Router& router, const std::shared_ptr<http::Contex
     // The operator's page shows the nodes from anywhere.
     if (route.path == "/api/admin/cluster")
       routes.on("GET", "/api/admin/nodes",
-                {[route](http::Context&, const Request& request) {
-                   return http::reply_of(route.handler, request);
-                 },
+                {[route](http::Context&, const Request& request) { return route.handler(request); },
                  http::operator_only});
     routes.on(
         route.method, route.path,

@@ -10,6 +10,7 @@
 
 #include "http/front/router.hpp"
 #include "service/cluster.hpp"
+#include "service/reply.hpp"
 
 namespace usher {
 
@@ -24,7 +25,7 @@ struct ClusterRouteOptions {
 struct ClusterRoute {
   std::string_view method;
   std::string path;
-  http::Handler handler;            // does not look who asks
+  http::ReplyHandler handler;       // does not look who asks
   bool is_operators_alone = false;  // no program that runs the cluster for him may ask it
 };
 

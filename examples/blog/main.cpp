@@ -2,6 +2,7 @@
 // then the other way. And what is done to a data directory while nobody serves it.
 #include <CLI/CLI.hpp>
 #include <cstdlib>
+#include <format>
 #include <random>
 
 #include "examples/blog/routes.hpp"
@@ -77,8 +78,8 @@ int verify(const Arguments& arguments) {
   return verify_directory<Blog>(
       arguments.data, {}, [](const auto& report, const Blog::Tally& counts) {
         return text_of(report, counts,
-                       std::to_string(counts.posts) + " posts, " + std::to_string(counts.comments) +
-                           " comments (" + std::to_string(counts.pending) + " pending)");
+                       std::format("{} posts, {} comments ({} pending)", counts.posts,
+                                   counts.comments, counts.pending));
       });
 }
 

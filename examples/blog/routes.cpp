@@ -1,6 +1,7 @@
 #include "examples/blog/routes.hpp"
 
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "http/front/accept.hpp"
@@ -14,18 +15,17 @@
 #include "persistence/record_mark.hpp"
 #include "service/ask.hpp"
 #include "service/refusals.hpp"
+#include "service/reply.hpp"
 
 namespace usher {
 namespace {
 
+using http::Reply;
 using http::Request;
 using http::Response;
-template <class T>
-using Awaitable = asio::awaitable<T>;
-using Route = Awaitable<Response> (*)(BlogService&, const Request&);
+using Route = Reply (*)(BlogService&, const Request&);
 
-// ---- what routes have in common. (Coroutines are named before they are awaited:
-// http/front/await.hpp.)
+// ---- what routes have in common
 
 AskOptions in_time(const BlogService& blog) {
   const TimeMs now = blog.node.door().runtime().clock.now_ms();
@@ -52,87 +52,78 @@ Response respond(int status, const std::string& path, Answered<Listing> listing)
 }
 
 template <class Query>
-Awaitable<Response> list(BlogService& blog, int status, std::string path, Query query) {
-  auto reading = answer_of<Listing>([&](Callback<Listing> done) {
+Reply list(BlogService& blog, int status, std::string path, Query query) {
+  auto listing = co_await attempt(from_callback<Listing>([&](Callback<Listing> done) {
     run_list(blog.node.queries(), blog.node.runtime(), query,
              [done](const auto& page) { done(listing_of(page)); });
-  });
-  auto listing = co_await std::move(reading);
+  }));
   co_return respond(status, path, std::move(listing));
 }
 
 // ---- posts
 
 // POST /posts {title}  ->  201 {id,title} | 400 | 503
-Awaitable<Response> post_post(BlogService& blog, const Request& request) {
-  const auto title = http::read_text(request, "title", 1, blog.limits.text_characters_max);
-  if (!title) co_return title.error();
-  auto making = create<Post, Draw>(blog.node.door(), in_time(blog), [&title](const Draw& drawn) {
-    return std::pair{drawn.id, Post::Create{*title, drawn.at_us}};
-  });
-  const auto drawn = co_await std::move(making);
-  if (!drawn) co_return refused(drawn.error());
-  co_return http::json_response(201, Json{{"id", drawn->id.hex()}, {"title", *title}}.dump());
+Reply post_post(BlogService& blog, const Request& request) {
+  const auto title = co_await http::read_text(request, "title", 1, blog.limits.text_characters_max);
+  const auto as_post = [&title](const Draw& drawn) {
+    return std::pair{drawn.id, Post::Create{title, drawn.at_us}};
+  };
+  const auto drawn = co_await create<Post, Draw>(blog.node.door(), in_time(blog), as_post);
+  co_return http::json_response(201, Json{{"id", drawn.id.hex()}, {"title", title}}.dump());
 }
 
 // GET /posts?after  ->  200 {id: {id,title,comments}} | 400 | 503
-Awaitable<Response> get_posts(BlogService& blog, const Request& request) {
+Reply get_posts(BlogService& blog, const Request& request) {
   return list(blog, 200, "/posts",
               PostsQuery{request.client, blog.limits.lists, after_in(request)});
 }
 
 // ---- comments
 
-Awaitable<Response> comments(BlogService& blog, const Request& request, int status,
-                             CommentsOf wanted) {
+Reply comments(BlogService& blog, const Request& request, int status, CommentsOf wanted) {
   const auto path = "/posts/" + wanted.post.hex() + "/comments";
   return list(blog, status, path,
               CommentsQuery{request.client, blog.limits.lists, std::move(wanted)});
 }
 
+std::optional<PostId> post_in(const Request& request) {
+  return PostId::parse(request.path_param("id"));
+}
+
 // Whose comments the path names, if there is such a post. What exists does so for ever: no race.
-Awaitable<Answered<CommentsOf>> find_post(BlogService& blog, const Request& request) {
-  const auto id = PostId::parse(request.path_param("id"));
+Task<CommentsOf> find_post(BlogService& blog, std::optional<PostId> id) {
   if (!id) co_return std::unexpected{Refusal{rejections::not_found, 0, {}}};
-  auto looking = get<Post>(blog.node.door(), *id, in_time(blog).deadline);
-  const auto post = co_await std::move(looking);
-  if (!post) co_return std::unexpected{post.error()};
-  co_return CommentsOf{*id, post->state->at_us};
+  const auto post = co_await get<Post>(blog.node.door(), *id, in_time(blog).deadline);
+  co_return CommentsOf{*id, post.state->at_us};
 }
 
 // GET /posts/:id/comments?after  ->  200 [{id,content,status}] | 400 | 503
-Awaitable<Response> get_comments(BlogService& blog, const Request& request) {
-  auto finding = find_post(blog, request);
-  auto wanted = co_await std::move(finding);
+Reply get_comments(BlogService& blog, const Request& request) {
+  auto wanted = co_await attempt(find_post(blog, post_in(request)));
   const bool is_unknown = !wanted && std::holds_alternative<Rejection>(wanted.error().why);
   if (is_unknown) co_return http::json_response(200, "[]");
   if (!wanted) co_return refused(wanted.error());
   wanted->after = after_in(request);
-  auto answering = comments(blog, request, 200, *std::move(wanted));
-  co_return co_await std::move(answering);
+  co_return co_await comments(blog, request, 200, *std::move(wanted));
 }
 
 // POST /posts/:id/comments {content}  ->  201 [{id,content,status}] | 400 | 404 | 503
-Awaitable<Response> post_comment(BlogService& blog, const Request& request) {
-  const auto content = http::read_text(request, "content", 1, blog.limits.text_characters_max);
-  if (!content) co_return content.error();
-  auto finding = find_post(blog, request);
-  auto wanted = co_await std::move(finding);
-  if (!wanted) co_return refused(wanted.error());
-  auto making = create<Comment, Draw>(blog.node.door(), in_time(blog), [&](const Draw& drawn) {
-    return std::pair{comment_id(wanted->post, drawn.id),
-                     Comment::Write{*content, wanted->post_at_us, drawn.at_us}};
-  });
-  const auto drawn = co_await std::move(making);
-  if (!drawn) co_return refused(drawn.error());
-  wanted->just_written = comment_id(wanted->post, drawn->id);
-  auto answering = comments(blog, request, 201, *std::move(wanted));
-  co_return co_await std::move(answering);
+Reply post_comment(BlogService& blog, const Request& request) {
+  const auto content =
+      co_await http::read_text(request, "content", 1, blog.limits.text_characters_max);
+  auto wanted = co_await find_post(blog, post_in(request));
+  const auto as_comment = [&](const Draw& drawn) {
+    return std::pair{comment_id(wanted.post, drawn.id),
+                     Comment::Write{content, wanted.post_at_us, drawn.at_us}};
+  };
+  const auto drawn = co_await create<Comment, Draw>(blog.node.door(), in_time(blog), as_comment);
+  wanted.just_written = comment_id(wanted.post, drawn.id);
+  co_return co_await comments(blog, request, 201, std::move(wanted));
 }
 
 // ---- events
 
-Awaitable<Response> stream_events(BlogService& blog, const Request& request) {
+Reply stream_events(BlogService& blog, const Request& request) {
   const auto after = after_in(request);
   http::OpenStream stream{{}, http::parse_cursor(after.value_or(""))};
   blog.feed.attach(stream);
@@ -140,32 +131,26 @@ Awaitable<Response> stream_events(BlogService& blog, const Request& request) {
   if (after && !stream.after && (is_local || !blog.feed.position_of(*after))) co_return no_cursor();
   auto response = http::stream_answer(request, stream);
   if (is_local) co_return response;
-  auto seeking = answer_of<http::OpenStream>([&](Callback<http::OpenStream> done) {
+  response.stream = co_await from_callback<http::OpenStream>([&](Callback<http::OpenStream> done) {
     blog.feed.seek(stream, stream_cursor_in(request), std::move(done));
   });
-  auto positioned = co_await std::move(seeking);
-  if (!positioned) co_return refused(positioned.error());
-  response.stream = *std::move(positioned);
   co_return response;
 }
 
 // The node's own feed while every node holds every shard, and the merged logs from then on.
-Awaitable<Response> page_events(BlogService& blog, const Request& request) {
+Reply page_events(BlogService& blog, const Request& request) {
   const auto after = after_in(request);
   const ListLimits limits = blog.limits.lists;
   if (!blog.feed.is_active()) {
-    auto reading = read_by<Listing>(blog.node.door(), request.client, [=](const Journal& journal) {
-      return list_events(journal, limits, after);
-    });
-    auto listing = co_await std::move(reading);
+    const auto read = [=](const Journal& journal) { return list_events(journal, limits, after); };
+    auto listing = co_await attempt(read_by<Listing>(blog.node.door(), request.client, read));
     if (!blog.feed.is_active()) co_return respond(200, "/events", std::move(listing));
   }
   auto position = blog.feed.position_of(after.value_or("0"));
   if (!position) co_return no_cursor();
-  auto merging = answer_of<LogPage>([&](Callback<LogPage> done) {
+  const auto page = co_await attempt(from_callback<LogPage>([&](Callback<LogPage> done) {
     blog.feed.read(*position, limits.rows_max, request.client, std::move(done));
-  });
-  const auto page = co_await std::move(merging);
+  }));
   if (!page) co_return respond(200, "/events", std::unexpected{page.error()});
   Json events = Json::array();
   for (const FeedRecord& each : page->records) {
@@ -178,25 +163,24 @@ Awaitable<Response> page_events(BlogService& blog, const Request& request) {
 }
 
 // GET /events?after  ->  200 [{type,data}] | a stream of them | 400 | 503
-Awaitable<Response> get_events(BlogService& blog, const Request& request) {
+Reply get_events(BlogService& blog, const Request& request) {
   const auto accept = request.headers.joined("Accept").value_or("");
   if (http::accept_names(accept, "text/event-stream")) return stream_events(blog, request);
   return page_events(blog, request);
 }
 
 // POST /events {type,data}  ->  200 {"status":"OK"} | 400 | 429 | 503
-Awaitable<Response> post_event(BlogService& blog, const Request& request) {
+Reply post_event(BlogService& blog, const Request& request) {
   const auto& limits = blog.limits;
   const auto now = blog.node.door().runtime().clock.now_ms();
   if (const auto wait_s = blog.outside_events.refuse(request.client, now))
     co_return http::too_many_requests(*wait_s);
-  const auto body = http::parse_body(request, {.keys_max = limits.event_keys_max});
-  if (!body) co_return http::problem(body.error());
-  const auto type = http::text_between(*body, "type", 1, limits.event_type_letters_max);
+  const auto body = co_await http::parse_body(request, {.keys_max = limits.event_keys_max});
+  const auto type = http::text_between(body, "type", 1, limits.event_type_letters_max);
   if (!type || !std::all_of(type->begin(), type->end(), http::is_alpha))
     co_return wrong(http::must_be_between(http::code::bad_request, "type", 1,
                                           limits.event_type_letters_max, "letters"));
-  if (!body->find("data")) co_return wrong({http::code::bad_request, "Data is required", "data"});
+  if (!body.find("data")) co_return wrong({http::code::bad_request, "Data is required", "data"});
   // It has been parsed once, so it is valid, and not too deep; but not all numbers fit a double.
   const auto event = Json::parse(request.body, nullptr, /*allow_exceptions=*/false);
   if (event.is_discarded())
@@ -205,33 +189,29 @@ Awaitable<Response> post_event(BlogService& blog, const Request& request) {
   if (data.size() > limits.event_data_bytes_max)
     co_return wrong(
         {http::code::bad_request,
-         "Data must be at most " + std::to_string(limits.event_data_bytes_max) + " bytes of JSON",
+         std::format("Data must be at most {} bytes of JSON", limits.event_data_bytes_max),
          "data"});
-  auto asking = ask<OutsideEvents>(blog.node.door(), {},
-                                   OutsideEvents::Keep{*type, std::move(data)}, in_time(blog));
-  const auto answer = co_await std::move(asking);
-  if (!answer) co_return refused(answer.error());
+  OutsideEvents::Keep keep{*type, std::move(data)};
+  co_await ask<OutsideEvents>(blog.node.door(), {}, std::move(keep), in_time(blog));
   co_return http::json_response(200, R"({"status":"OK"})");
 }
 
 // ---- moderation
 
 // GET /moderation  ->  200 {running}
-Awaitable<Response> get_moderation(BlogService& blog, const Request&) {
+Reply get_moderation(BlogService& blog, const Request&) {
   co_return http::json_response(200, Json{{"running", blog.node.moderates()}}.dump());
 }
 
 // PUT /moderation {running}, by the operator  ->  200 {running} | 400 | 401
-Awaitable<Response> put_moderation(BlogService& blog, const Request& request) {
+Reply put_moderation(BlogService& blog, const Request& request) {
   if (!http::has_bearer(request, blog.operator_token)) co_return http::not_authorized();
-  const auto body = http::parse_body(request, {});
-  if (!body) co_return http::problem(body.error());
-  const auto* running = body->find("running");
+  const auto body = co_await http::parse_body(request, {});
+  const auto* running = body.find("running");
   if (!running || running->kind != http::JsonField::Kind::boolean)
     co_return wrong({http::code::bad_request, "Running must be true or false", "running"});
   blog.node.moderate(running->text == "true");
-  auto answering = get_moderation(blog, request);
-  co_return co_await std::move(answering);
+  co_return co_await get_moderation(blog, request);
 }
 
 // A browser's EventSource hands the blog's own to `onmessage`. What came from outside has a name of
@@ -263,8 +243,8 @@ http::ReplayPage page_behind(const http::FeedCursor& after,
 
 void add_blog_routes(http::OpenRoutes& routes, std::shared_ptr<BlogService> blog) {
   const auto on = [&](std::string_view method, std::string_view path, Route route) {
-    routes.on(method, path,
-              [blog, route](const Request& request) { return route(*blog, request); });
+    const auto reply = [blog, route](const Request& request) { return route(*blog, request); };
+    routes.on(method, path, http::handler_of(reply));
   };
   on("GET", "/posts", get_posts);
   on("POST", "/posts", post_post);

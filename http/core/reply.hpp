@@ -1,54 +1,14 @@
-// The tasks of routes (actors/runtime/tasks/task.hpp), and their adapters to asio.
+// The tasks of the shop's routes: service/reply.hpp with the shop's responses to refusals.
 #pragma once
 
 #include <asio/awaitable.hpp>
-#include <utility>
-#include <variant>
 
 #include "actors/market/core/answers.hpp"
-#include "actors/runtime/tasks/task.hpp"
-#include "http/front/errors.hpp"
-#include "http/front/json_body.hpp"
-#include "http/front/message.hpp"
-#include "http/front/router.hpp"
+#include "service/reply.hpp"
 
-namespace usher {
+namespace usher::http {
 
-// A route's error is the response that the client gets.
-template <>
-struct TaskErrors<http::Response> {
-  static constexpr bool runs_at_home = true;
-  static http::Response from(http::Response&& response) { return std::move(response); }
-  static http::Response from(const Refusal& refusal);
-  static http::Response from(http::Complaints&& complaints);
-  static http::Response from(http::Complaint&& complaint);
-  static http::Response from(const http::BodyError& error);
-  static http::Response from_exception();
-};
-
-namespace http {
-
-// It runs only on its connection's thread, and only while its request exists. So it may take the
-// request, and the locals of the route that awaits it, by reference.
-template <class T = std::monostate>
-using RouteTask = Task<T, Response>;
-
-using Reply = RouteTask<Response>;
-
-// The response of a reply, also if that ended with an error.
-Reply response_of(Reply reply);
-
-// Continues after so much real time.
-RouteTask<> pause_for(DurationMs delay_ms);
-
-// Runs an asio handler on the connection's thread. It gets a copy of the request, because it may
-// still be waiting when the front gives the route up.
-Reply reply_of(Handler handler, Request request);
-
-// Runs a reply for the connection's coroutine. The answer is 503 if a callback that the reply waits
-// for is dropped, or if the front stops and gives up. After that the route does not continue, but
-// the use case that it awaits runs to its end.
+// Translates refusals with problem().
 [[nodiscard]] asio::awaitable<Response> serve(Reply reply);
 
-}  // namespace http
-}  // namespace usher
+}  // namespace usher::http

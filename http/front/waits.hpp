@@ -1,5 +1,5 @@
 // The answers that the coroutines of one io thread wait for, so that nobody waits for ever when the
-// front stops: a coroutine that is given up goes on with an exception, and its client is told.
+// front stops: the client of a route that is given up gets 503 (service/reply.hpp).
 #pragma once
 
 #include <exception>

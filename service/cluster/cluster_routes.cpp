@@ -4,6 +4,7 @@
 #include <asio/post.hpp>
 #include <asio/thread_pool.hpp>
 #include <charconv>
+#include <format>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -18,7 +19,6 @@
 #include "http/front/errors.hpp"
 #include "http/front/fields.hpp"
 #include "http/front/json.hpp"
-#include "service/ask.hpp"
 #include "service/refusals.hpp"
 
 namespace usher {
@@ -87,11 +87,12 @@ std::expected<NodeChange, Response> read_change(const Request& request, What wha
         });
   if (what != What::move && what != What::unmove) return change;
   const auto shard = shard_in(request, shards, options);
-  if (!shard)
-    return std::unexpected(
-        http::error_response(409, "there is no such shard: use a number from 0 to " +
-                                      std::to_string(shards.count() - 1) +
-                                      (options.slot_of ? ", or " + options.ids : "")));
+  if (!shard) {
+    auto message =
+        std::format("there is no such shard: use a number from 0 to {}", shards.count() - 1);
+    if (options.slot_of) message += ", or " + options.ids;
+    return std::unexpected(http::error_response(409, message));
+  }
   change.shard = *shard;
   if (what == What::unmove) return change;
   return read_node(request).transform([&](NodeNumber node) {
@@ -107,17 +108,14 @@ std::expected<NodeChange, Response> read_change(const Request& request, What wha
 // POST   /api/admin/cluster/shards/:shard/move  {"node"}     ->  likewise; DELETE undoes it
 // POST   /api/admin/cluster/balance                          ->  likewise; DELETE undoes it
 // POST   /api/admin/cluster/replicas            {"replicas"} ->  likewise
-asio::awaitable<Response> change_nodes(ClusterPart& part, const Runtime& runtime,
-                                       const ClusterRouteOptions& options, const Request& request,
-                                       What what) {
-  auto change = read_change(request, what, runtime.shards, options);
-  if (!change) co_return std::move(change.error());
-  const StoreId store_before = part.member_store(change->node);
+http::Reply change_nodes(ClusterPart& part, const Runtime& runtime,
+                         const ClusterRouteOptions& options, const Request& request, What what) {
+  const auto change = co_await read_change(request, what, runtime.shards, options);
+  const StoreId store_before = part.member_store(change.node);
   auto start = [&part, &change](Callback<NodeNumber> done) {
-    part.change(*change, std::move(done));
+    part.change(change, std::move(done));
   };
-  auto changing = answer_of<NodeNumber>(std::move(start));
-  const auto changed = co_await std::move(changing);
+  const auto changed = co_await attempt(from_callback<NodeNumber>(start));
   if (!changed) {
     const auto why = std::get<Failure>(changed.error().why);
     if (why == Failure::unavailable) co_return http::error_response(409, changed.error().detail);
@@ -131,18 +129,17 @@ asio::awaitable<Response> change_nodes(ClusterPart& part, const Runtime& runtime
         if (*changed != 0) json.field("node", *changed);
         if (what == What::replace && part.member_store(*changed) == store_before)
           json.field("unchanged", true);
-        if (what == What::move || what == What::unmove) json.field("shard", change->shard);
+        if (what == What::move || what == What::unmove) json.field("shard", change.shard);
         json.end_object();
       }));
 }
 
 // POST /api/admin/cluster/force {"acceptLoss"}  ->  200 | 400 | 401 | 409. It may copy shards, so
 // it runs on `worker`.
-asio::awaitable<Response> force(ClusterPart& part, const Runtime& runtime,
-                                asio::thread_pool& worker, const Request& request) {
-  const auto body = http::parse_body(request, {});
-  if (!body) co_return http::problem(body.error());
-  const bool accepts_loss = body->text("acceptLoss") == "true";
+http::Reply force(ClusterPart& part, const Runtime& runtime, asio::thread_pool& worker,
+                  const Request& request) {
+  const auto body = co_await http::parse_body(request, {});
+  const bool accepts_loss = body.text("acceptLoss") == "true";
   auto start = [&part, &runtime, &worker, accepts_loss](Callback<std::string> done) {
     asio::post(worker, [&part, &runtime, accepts_loss, done = std::move(done)] {
       done(part.force(runtime, accepts_loss).transform_error([](std::string why) {
@@ -150,8 +147,7 @@ asio::awaitable<Response> force(ClusterPart& part, const Runtime& runtime,
       }));
     });
   };
-  auto forcing = answer_of<std::string>(start);
-  const auto loss = co_await std::move(forcing);
+  const auto loss = co_await attempt(from_callback<std::string>(start));
   if (!loss) co_return http::error_response(409, loss.error().detail);
   co_return http::json_response(200, json_of([&](JsonWriter& json) {
                                   json.begin_object().field("node", runtime.cluster.self);
@@ -161,13 +157,13 @@ asio::awaitable<Response> force(ClusterPart& part, const Runtime& runtime,
 }
 
 // GET /api/admin/cluster  ->  200 | 401 | 403
-asio::awaitable<Response> get_cluster(const ClusterPart& part, const Runtime& runtime) {
+http::Reply get_cluster(const ClusterPart& part, const Runtime& runtime) {
   co_return http::private_json(200, part.status(runtime));
 }
 
 // GET /api/admin/cluster/requests/:id  ->  200 | 401
-asio::awaitable<Response> get_request(const ClusterPart& part, const Runtime& runtime,
-                                      DurationMs wait_ms, const Request& request) {
+http::Reply get_request(const ClusterPart& part, const Runtime& runtime, DurationMs wait_ms,
+                        const Request& request) {
   using Lines = std::vector<log::KeptLine>;
   std::vector<NodeNumber> nodes{runtime.cluster.self}, silent;
   for (const auto& peer : part.figures().peers) nodes.push_back(peer.node);
@@ -177,8 +173,7 @@ asio::awaitable<Response> get_request(const ClusterPart& part, const Runtime& ru
       runtime.forwarding->ask_for_lines(node, std::string{request.path_param("id")},
                                         runtime.clock.now_ms() + wait_ms, std::move(done));
     };
-    auto asking = answer_of<Lines>(start);
-    auto lines = co_await std::move(asking);
+    auto lines = co_await attempt(from_callback<Lines>(start));
     if (!lines) silent.push_back(node);
     if (lines)
       for (auto& line : *lines) all.emplace_back(node, std::move(line));
@@ -199,7 +194,7 @@ asio::awaitable<Response> get_request(const ClusterPart& part, const Runtime& ru
 }
 
 // GET /api/admin/cluster/records  ->  200 | 401: how many this node has, by shard
-asio::awaitable<Response> count_records(const ClusterPart& part, const Runtime& runtime) {
+http::Reply count_records(const ClusterPart& part, const Runtime& runtime) {
   std::string text;
   JsonWriter json{text};
   json.begin_object().field("node", runtime.cluster.self).field("history", part.history());
@@ -214,7 +209,7 @@ asio::awaitable<Response> count_records(const ClusterPart& part, const Runtime& 
 
 // GET /api/admin/cluster/records/:shard/:from/:until  ->  200 | 401 | 503: a hash of these records,
 //                                                         or of the first of them
-asio::awaitable<Response> hash_records(Door& door, const Request& request) {
+http::Reply hash_records(Door& door, const Request& request) {
   constexpr std::size_t hashed_bytes_max = 8 << 20;
   auto start = [&door, shard = number_in<ShardNumber>(request, "shard"),
                 from = number_in<Offset>(request, "from"),
@@ -231,24 +226,21 @@ asio::awaitable<Response> hash_records(Door& door, const Request& request) {
                return text;
              });
   };
-  auto hashing = answer_of<std::string>(std::move(start));
-  auto hashed = co_await std::move(hashing);
-  if (!hashed) co_return refused(hashed.error());
-  co_return http::private_json(200, *std::move(hashed));
+  auto hashed = co_await from_callback<std::string>(start);
+  co_return http::private_json(200, std::move(hashed));
 }
 
 // GET /readyz  ->  200 | 503
-asio::awaitable<Response> get_readiness(const ClusterPart& part, const Runtime& runtime) {
+http::Reply get_readiness(const ClusterPart& part, const Runtime& runtime) {
   const auto why = part.not_ready_because(runtime);
   co_return why ? http::error_response(503, *why)
                 : http::private_json(200, R"({"status":"ready"})");
 }
 
-asio::awaitable<Response> if_operator(const std::string& token, const Request& request,
-                                      const http::Handler& handler) {
+http::Reply if_operator(const std::string& token, const Request& request,
+                        const http::ReplyHandler& handler) {
   if (!http::has_bearer(request, token)) co_return http::not_authorized();
-  auto answering = handler(request);
-  co_return co_await std::move(answering);
+  co_return co_await handler(request);
 }
 
 }  // namespace
@@ -256,7 +248,7 @@ asio::awaitable<Response> if_operator(const std::string& token, const Request& r
 std::vector<ClusterRoute> cluster_routes(ClusterPart& part, const Runtime& runtime,
                                          const ClusterRouteOptions& options) {
   std::vector<ClusterRoute> routes;
-  const auto on = [&](const char* method, const char* path, http::Handler handler) -> auto& {
+  const auto on = [&](const char* method, const char* path, http::ReplyHandler handler) -> auto& {
     return routes.emplace_back(
         ClusterRoute{method, std::string{"/api/admin/cluster"} + path, std::move(handler)});
   };
@@ -298,13 +290,14 @@ void add_operator_routes(http::Router& router, const NodePlace& place, const Run
                          const std::string& operator_token) {
   if (!place.cluster) return;
   ClusterPart& part = *place.cluster;
-  router.on("GET", "/readyz",
-            [&part, &runtime](const Request&) { return get_readiness(part, runtime); });
-  for (ClusterRoute& route : cluster_routes(part, runtime, {}))
-    router.on(route.method, route.path,
-              [operator_token, handler = std::move(route.handler)](const Request& request) {
-                return if_operator(operator_token, request, handler);
-              });
+  const auto readiness = [&part, &runtime](const Request&) { return get_readiness(part, runtime); };
+  router.on("GET", "/readyz", http::handler_of(readiness));
+  for (ClusterRoute& route : cluster_routes(part, runtime, {})) {
+    auto guarded = [operator_token, handler = std::move(route.handler)](const Request& request) {
+      return if_operator(operator_token, request, handler);
+    };
+    router.on(route.method, route.path, http::handler_of(std::move(guarded)));
+  }
 }
 
 }  // namespace usher

@@ -46,8 +46,9 @@ struct OneRoute {
     co_return error_response(answer, "The route has answered");
   }
 
-  void begin(Reply reply) {
-    asio::co_spawn(loop, serve(std::move(reply)),
+  void begin(Reply reply) { spawn(serve(std::move(reply))); }
+  void spawn(asio::awaitable<Response> serving) {
+    asio::co_spawn(loop, std::move(serving),
                    [this](const std::exception_ptr&, Response given) { response = given; });
     loop.poll();
   }
@@ -73,6 +74,8 @@ Reply after_pause(DurationMs delay_ms) {
   co_return not_found();
 }
 
+Response always_gone(const Refusal&) { return error_response(410, "Gone"); }
+
 }  // namespace
 
 TEST_CASE_FIXTURE(OneRoute, "a use case continues on the answer's thread, and a route on its own") {
@@ -90,6 +93,20 @@ TEST_CASE_FIXTURE(OneRoute, "a refusal becomes the response, which an outer rout
   CHECK(final_status() == 503);
   CHECK(threads.empty());
   CHECK(response->headers.find("Seen").has_value());
+}
+
+TEST_CASE("routes that share a thread each use their own translation of refusals") {
+  const Request request;
+  OneRoute custom, standard;
+  const auto custom_handler =
+      handler_of([&](const Request&) { return custom.route(); }, always_gone);
+  const auto standard_handler = handler_of([&](const Request&) { return standard.route(); });
+  custom.spawn(custom_handler(request));
+  standard.spawn(standard_handler(request));
+  custom.answer_from_another_thread(failed_with(Failure::overloaded));
+  standard.answer_from_another_thread(failed_with(Failure::overloaded));
+  CHECK(custom.final_status() == 410);
+  CHECK(standard.final_status() == 503);
 }
 
 TEST_CASE_FIXTURE(OneRoute, "a route that throws is answered with 500") {

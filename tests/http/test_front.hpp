@@ -18,8 +18,9 @@
 #include <thread>
 #include <vector>
 
-#include "http/front/await.hpp"
 #include "http/front/front.hpp"
+#include "service/refusals.hpp"
+#include "service/reply.hpp"
 #include "tests/http/raw_client.hpp"
 #include "tests/support/eventually.hpp"
 
@@ -82,17 +83,19 @@ inline asio::awaitable<Response> wait_at(std::shared_ptr<Gate> gate) {
 }
 
 // Answered when the test calls back. Then it says for whose request the thread works.
-inline asio::awaitable<Response> ask_at(std::shared_ptr<Gate> gate) {
-  auto start = [gate](std::function<void(std::string)> done) {
-    const std::lock_guard lock(gate->mutex);
-    gate->asked.push_back(std::move(done));
-    ++gate->waiting;
-  };
-  auto asking = awaited<std::string>(start);
+inline Reply reply_when_called(std::shared_ptr<Gate> gate) {
   Response response;
-  response.body = co_await std::move(asking);
+  response.body = co_await from_callback<std::string>([gate](Callback<std::string> done) {
+    const std::lock_guard lock(gate->mutex);
+    gate->asked.emplace_back(std::move(done));
+    ++gate->waiting;
+  });
   response.header("X-Works-For", std::string{current_trace().id.view()});
   co_return response;
+}
+
+inline asio::awaitable<Response> ask_at(std::shared_ptr<Gate> gate) {
+  return serve(reply_when_called(std::move(gate)), usher::refused);
 }
 
 inline asio::awaitable<Response> big(const Request& request) {

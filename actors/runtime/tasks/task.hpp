@@ -11,7 +11,7 @@
 //
 // A Task<T> continues on the thread that delivers each answer, so it must not block. It may outlive
 // its request, so it takes its arguments by value. The tasks of routes have another error type, and
-// stay on their connection's thread (http/core/reply.hpp).
+// stay on their connection's thread (service/reply.hpp).
 //
 // GCC miscompiles some expressions that contain `co_await`. In such an expression, write no `?:`,
 // `&&` or `||`, and do not await inside the initializer of an aggregate. Name the value on the line
