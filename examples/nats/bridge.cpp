@@ -11,6 +11,7 @@
 #include <atomic>
 #include <chrono>
 #include <cstdio>
+#include <format>
 #include <future>
 #include <string>
 #include <thread>
@@ -150,8 +151,8 @@ void rebuild(const Options& options) {
   Broker broker{options.broker};
   const auto stream = broker.look();
   if (stream.messages > 0)
-    throw Hopeless{"the stream " + options.broker.stream + " has " +
-                   std::to_string(stream.messages) + " messages: delete it first"};
+    throw Hopeless{std::format("the stream {} has {} messages: delete it first",
+                               options.broker.stream, stream.messages)};
   // In this order: whoever is stopped in between finds no stream, and has to do this again.
   shop.look().is_null() ? shop.subscribe() : shop.replay();
   if (!stream.is_there) broker.make_stream();
@@ -168,7 +169,7 @@ bool audit(const Options& options) {
     constexpr std::size_t shown_max = 10;
     if (ids.empty()) return;
     is_right = false;
-    std::string text = std::to_string(ids.size()) + " " + what + ":";
+    std::string text = std::format("{} {}:", ids.size(), what);
     for (std::size_t i = 0; i < std::min(ids.size(), shown_max); ++i) text += " " + ids[i];
     say(text + (ids.size() > shown_max ? " ..." : ""));
   };
@@ -176,8 +177,8 @@ bool audit(const Options& options) {
   tell(found.different, "are not in the stream as they happened");
   tell(found.unknown, "are in the stream, and not in the shop");
   tell(found.out_of_order, "are out of order");
-  say(std::to_string(found.events) + " events were compared" +
-      (is_right ? ": the stream has them all, in order" : ""));
+  say(std::format("{} events were compared{}", found.events,
+                  is_right ? ": the stream has them all, in order" : ""));
   return is_right;
 }
 

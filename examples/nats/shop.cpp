@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdlib>
+#include <format>
 
 #include "base/host_port.hpp"
 #include "examples/nats/faults.hpp"
@@ -23,7 +24,7 @@ const httplib::Response& heard(const httplib::Result& answer, int also) {
   if (status == 401 || status == 403)
     throw Hopeless{"the shop refuses USHER_TOKEN: " + answer->body};
   if (status >= 300 && status != also)
-    throw Fault{"the shop answered " + std::to_string(status) + ": " + answer->body};
+    throw Fault{std::format("the shop answered {}: {}", status, answer->body)};
   return *answer;
 }
 
