@@ -35,10 +35,14 @@ install(TARGETS ${exported} EXPORT usher-targets
         ARCHIVE DESTINATION lib/usher COMPONENT development
         INCLUDES DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/usher)
 install(EXPORT usher-targets NAMESPACE usher:: DESTINATION ${package_folder} COMPONENT development)
-foreach(folder actors/cluster actors/runtime base consensus http/front persistence service)
-  install(DIRECTORY ${folder}/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/usher/${folder}
-          COMPONENT development FILES_MATCHING PATTERN *.hpp PATTERN *.h)
-endforeach()
+set(include_folder ${CMAKE_INSTALL_INCLUDEDIR}/usher)
+if(NOT IS_ABSOLUTE ${include_folder})
+  string(PREPEND include_folder "\${CMAKE_INSTALL_PREFIX}/")  # known only when installing
+endif()
+install(CODE "set(usher_source \"${PROJECT_SOURCE_DIR}\")"
+        CODE "set(usher_include_folder \"${include_folder}\")"
+        SCRIPT ${CMAKE_CURRENT_LIST_DIR}/headers.cmake
+        COMPONENT development)
 write_basic_package_version_file(usher-config-version.cmake COMPATIBILITY SameMajorVersion)
 install(FILES cmake/usher-config.cmake ${PROJECT_BINARY_DIR}/usher-config-version.cmake
               cmake/application.cmake cmake/dependencies.cmake cmake/unity.cmake
