@@ -10,6 +10,7 @@ find_package(prometheus-cpp CONFIG REQUIRED)
 pkg_check_modules(curl REQUIRED IMPORTED_TARGET libcurl)
 pkg_check_modules(httplib REQUIRED IMPORTED_TARGET cpp-httplib)
 pkg_check_modules(icu REQUIRED IMPORTED_TARGET icu-uc)
+pkg_check_modules(isal REQUIRED IMPORTED_TARGET libisal)
 pkg_check_modules(yaml REQUIRED IMPORTED_TARGET yaml-cpp)
 
 function(usher_dependency name)
@@ -30,6 +31,8 @@ target_compile_definitions(dep_caf INTERFACE _GLIBCXX_NO_ASSERTIONS)
 usher_dependency(dep_caf_io ${CAF_IO} dep_caf)
 # As an archive: its calls of itself need no table then, and a reservation less CPU.
 usher_dependency(dep_rocksdb ${ROCKSDB} snappy lz4 zstd bz2 z Threads::Threads)
+# For CRC-32C. Debian builds RocksDB's without the processor's instruction.
+usher_dependency(dep_isal PkgConfig::isal)
 usher_dependency(dep_crypto OpenSSL::Crypto)
 usher_dependency(dep_ssl OpenSSL::SSL OpenSSL::Crypto)
 usher_dependency(dep_httplib PkgConfig::httplib)

@@ -9,8 +9,6 @@ namespace usher {
 
 // Castagnoli polynomial, reflected, as in iSCSI and RocksDB; crc32c("123456789") is 0xe3069283.
 [[nodiscard]] std::uint32_t crc32c(std::string_view bytes);
-// The same without the processor's instruction; public so that a test can compare the two.
-[[nodiscard]] std::uint32_t crc32c_portable(std::string_view bytes);
 
 // SHA-256, cut to its first 16 bytes.
 using RecordHash = std::array<std::uint8_t, 16>;

@@ -130,12 +130,20 @@ TEST_CASE("crc32c gives the published values") {
   CHECK(crc32c(ascending) == 0x46dd794e);
 }
 
-TEST_CASE("crc32c is the same with and without the processor's instruction") {
+TEST_CASE("crc32c agrees with its bitwise definition for every length") {
+  const auto bitwise = [](std::string_view bytes) {
+    std::uint32_t crc = 0xffffffff;
+    for (const char byte : bytes) {
+      crc ^= static_cast<std::uint8_t>(byte);
+      for (int bit = 0; bit < 8; ++bit) crc = (crc >> 1U) ^ ((crc & 1U) != 0 ? 0x82f63b78 : 0);
+    }
+    return ~crc;
+  };
   std::mt19937 random{1};
-  for (std::size_t size = 0; size < 100; ++size) {
+  for (std::size_t size = 0; size < 1000; ++size) {
     std::string bytes(size, '\0');
     for (char& byte : bytes) byte = static_cast<char>(random());
-    CHECK(crc32c(bytes) == crc32c_portable(bytes));
+    CHECK(crc32c(bytes) == bitwise(bytes));
   }
 }
 
