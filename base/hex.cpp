@@ -1,5 +1,10 @@
 #include "base/hex.hpp"
 
+#include <curl/curl.h>
+
+#include <memory>
+#include <new>
+
 namespace usher {
 
 std::string to_hex(std::string_view bytes) {
@@ -40,20 +45,11 @@ std::optional<std::string> from_hex(std::string_view digits) {
 }
 
 std::string percent_encoded(std::string_view text) {
-  const auto is_unreserved = [](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' ||
-           c == '.' || c == '_' || c == '~';
-  };
-  std::string out;
-  for (const char c : text) {
-    if (is_unreserved(c)) {
-      out += c;
-    } else {
-      out += '%';
-      append_hex(out, static_cast<std::uint8_t>(c), hex_digits_upper);
-    }
-  }
-  return out;
+  if (text.empty()) return {};  // libcurl would call strlen
+  const std::unique_ptr<char, decltype(&curl_free)> encoded{
+      curl_easy_escape(nullptr, text.data(), static_cast<int>(text.size())), curl_free};
+  if (!encoded) throw std::bad_alloc{};
+  return encoded.get();
 }
 
 }  // namespace usher

@@ -1,9 +1,11 @@
+// libcurl's URL parser does not fit here: it rewrites hosts, for example 010.0.0.1 to 8.0.0.1.
 #include "base/host_port.hpp"
 
 #include <arpa/inet.h>
 
 #include <algorithm>
 #include <charconv>
+#include <format>
 
 #include "base/text.hpp"
 
@@ -39,7 +41,7 @@ std::optional<std::string> host_in(std::string_view text) {
 
 std::string HostPort::text() const {
   const bool is_v6 = host.find(':') != std::string::npos;
-  return (is_v6 ? '[' + host + ']' : host) + ':' + std::to_string(port);
+  return is_v6 ? std::format("[{}]:{}", host, port) : std::format("{}:{}", host, port);
 }
 
 std::optional<HostPort> host_port(std::string_view text) {

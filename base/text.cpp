@@ -9,9 +9,8 @@
 #include <unicode/utf8.h>
 
 #include <algorithm>
+#include <format>
 #include <vector>
-
-#include "base/hex.hpp"
 
 namespace usher {
 namespace {
@@ -330,14 +329,7 @@ bool has_invisible(std::string_view text) {
 }
 
 std::string code_point_name(char32_t character) {
-  std::string name = "U+";
-  bool leading = true;
-  for (int shift = 20; shift >= 0; shift -= 4) {
-    const auto digit = (character >> shift) & 0xF;
-    leading = leading && digit == 0 && shift >= 16;
-    if (!leading) name += hex_digits_upper[digit];
-  }
-  return name;
+  return std::format("U+{:04X}", static_cast<std::uint32_t>(character));
 }
 
 }  // namespace usher

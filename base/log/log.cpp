@@ -21,6 +21,7 @@
 #include "base/invariant.hpp"
 #include "base/log/kept_lines.hpp"
 #include "base/trace.hpp"
+#include "base/utf8.hpp"
 
 namespace usher::log {
 namespace {
@@ -34,25 +35,6 @@ constexpr int poll_ms = 50;
 // ---- what a line looks like
 
 constexpr std::string_view replacement = "\xEF\xBF\xBD";  // U+FFFD
-
-// How many bytes the character that begins here has; 0: it is no UTF-8.
-std::size_t utf8_bytes(std::string_view text) {
-  const auto byte = [&](std::size_t i) { return static_cast<unsigned char>(text[i]); };
-  const unsigned char first = byte(0);
-  const std::size_t size = first < 0x80                     ? 1
-                           : first >= 0xC2 && first <= 0xDF ? 2
-                           : (first & 0xF0) == 0xE0         ? 3
-                           : first >= 0xF0 && first <= 0xF4 ? 4
-                                                            : 0;
-  if (size == 0 || size > text.size()) return 0;
-  for (std::size_t i = 1; i < size; ++i)
-    if ((byte(i) & 0xC0) != 0x80) return 0;
-  if (size < 3) return size;
-  const bool is_overlong = (first == 0xE0 && byte(1) < 0xA0) || (first == 0xF0 && byte(1) < 0x90);
-  const bool is_surrogate = first == 0xED && byte(1) > 0x9F;
-  const bool is_too_large = first == 0xF4 && byte(1) > 0x8F;
-  return is_overlong || is_surrogate || is_too_large ? 0 : size;
-}
 
 bool is_plain(char c) { return c >= 0x20 && c < 0x7F && c != '"' && c != '\\'; }
 
@@ -71,7 +53,8 @@ void append_escaped(std::string& out, std::string_view text) {
     } else if (byte < 0x20 || byte == 0x7F) {
       out += "\\u00";
       append_hex(out, byte);
-    } else if (const auto bytes = utf8_bytes(text); bytes > 0) {
+    } else if (auto rest = text; take_code_point(rest) != no_code_point) {
+      const std::size_t bytes = text.size() - rest.size();
       out.append(text.substr(0, bytes));
       text.remove_prefix(bytes - 1);
     } else {

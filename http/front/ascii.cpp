@@ -1,4 +1,5 @@
 // Percent-decoding, strict: a client that sends half an escape is told so, not guessed at.
+// libcurl's decoder would pass it through.
 #include "http/front/ascii.hpp"
 
 namespace usher::http {

@@ -27,7 +27,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   # libFuzzer needs instrumented code. Only the parsers and what they link to are compiled, which
   # saves time.
   add_library(usher_fuzzed STATIC)
-  fuzzed_sources(base charset currency hex host_port ids phrase read_file text trace)
+  fuzzed_sources(base charset currency hex host_port ids phrase read_file text trace utf8)
   fuzzed_sources(config *)
   fuzzed_sources(consensus *)
   fuzzed_sources(persistence acked_file checksum erasure record_codec redo)
@@ -57,7 +57,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
                          -fno-sanitize-recover=undefined)
   target_link_options(usher_fuzzed PUBLIC -fsanitize=fuzzer,address,undefined)
   target_link_libraries(usher_fuzzed PUBLIC usher_flags dep_icu dep_json dep_crypto dep_toml
-                        dep_asio dep_cctz dep_cmark dep_csv dep_curl dep_zxcvbn
+                        dep_asio dep_cctz dep_cmark dep_csv dep_curl dep_isal dep_zxcvbn
                         Threads::Threads ${CMAKE_DL_LIBS})
   # Debian's asio does not detect that Clang has standard coroutines.
   target_compile_definitions(usher_fuzzed PUBLIC ASIO_HAS_CO_AWAIT=1 ASIO_HAS_STD_COROUTINE=1)

@@ -3,10 +3,11 @@
 #include <openssl/evp.h>
 
 #include <algorithm>
-#include <array>
-#include <ctime>
+#include <chrono>
+#include <format>
 
 #include "base/text.hpp"
+#include "base/utf8.hpp"
 
 namespace usher {
 namespace mime {
@@ -19,7 +20,6 @@ constexpr std::size_t base64_line_length = 76;
 constexpr std::size_t encoded_word_bytes = 39;  // keeps "Subject: " and a word within 76
 
 bool is_control(char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; }
-bool is_continuation(char c) { return (static_cast<unsigned char>(c) & 0xc0) == 0x80; }
 
 std::string base64(std::string_view bytes) {
   std::string out(4 * ((bytes.size() + 2) / 3) + 1, '\0');
@@ -39,15 +39,14 @@ std::string base64_body(std::string_view bytes) {
   return out;
 }
 
-// RFC 2047.
+// RFC 2047. libcurl has no encoder for it, and GMime's lets text that looks encoded through.
 std::string encoded_words(std::string_view text) {
   std::string out;
   while (!text.empty()) {
-    std::size_t size = std::min(text.size(), encoded_word_bytes);
-    while (size > 1 && size < text.size() && is_continuation(text[size])) --size;
+    const std::string_view word = utf8_prefix(text, encoded_word_bytes);
     if (!out.empty()) out += "\r\n ";
-    out += "=?UTF-8?B?" + base64(text.substr(0, size)) + "?=";
-    text.remove_prefix(size);
+    out += "=?UTF-8?B?" + base64(word) + "?=";
+    text.remove_prefix(word.size());
   }
   return out;
 }
@@ -83,32 +82,29 @@ std::string text_part(std::string_view text) {
 
 std::string content_part(const MailMessage& message) {
   if (message.html.empty()) return text_part(message.text);
-  const std::string boundary = "version-" + message.id;
-  return "Content-Type: multipart/alternative; boundary=\"" + boundary + "\"\r\n\r\n--" + boundary +
-         "\r\n" + text_part(message.text) + "\r\n--" + boundary +
-         "\r\nContent-Type: text/html; charset=utf-8\r\n" + base64_body(message.html) + "--" +
-         boundary + "--\r\n";
+  return std::format(
+      "Content-Type: multipart/alternative; boundary=\"{0}\"\r\n\r\n"
+      "--{0}\r\n{1}\r\n"
+      "--{0}\r\nContent-Type: text/html; charset=utf-8\r\n{2}"
+      "--{0}--\r\n",
+      "version-" + message.id, text_part(message.text), base64_body(message.html));
 }
 
 std::string date_text(TimeMs time) {
-  const std::time_t seconds = time / 1'000;
-  std::tm parts{};
-  gmtime_r(&seconds, &parts);
-  std::array<char, 64> text{};
-  return {text.data(), std::strftime(text.data(), text.size(), "%a, %d %b %Y %T +0000", &parts)};
+  const std::chrono::sys_seconds seconds{std::chrono::seconds{time / 1'000}};
+  return std::format("{:%a, %d %b %Y %T} +0000", seconds);
 }
 
 }  // namespace
 }  // namespace mime
 
 std::string single_line(std::string_view text, std::size_t characters_max) {
-  std::string line;
-  std::size_t characters = 0;
-  for (const char c : text) {
-    if (!mime::is_continuation(c) && ++characters > characters_max) return line + "...";
-    line += mime::is_control(c) ? ' ' : c;
-  }
-  return line;
+  std::string_view rest = text;
+  for (std::size_t taken = 0; taken < characters_max && !rest.empty(); ++taken)
+    static_cast<void>(take_code_point(rest));
+  std::string line{text.substr(0, text.size() - rest.size())};
+  std::ranges::replace_if(line, mime::is_control, ' ');
+  return rest.empty() ? line : line + "...";
 }
 
 std::optional<std::string> smtp_address(std::string_view address) {

@@ -5,16 +5,15 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "base/utf8.hpp"
 #include "http/shows/imports/json_input.hpp"
 
 namespace usher::http {
 namespace {
 
 std::string cut_json_text(std::string_view text) {
-  std::size_t size = JsonNode::text_bytes_max;
-  if (text.size() <= size) return std::string{text};
-  while ((text[size] & 0xC0) == 0x80) --size;
-  return std::string{text.substr(0, size)} + "\u2026";
+  if (text.size() <= JsonNode::text_bytes_max) return std::string{text};
+  return std::string{utf8_prefix(text, JsonNode::text_bytes_max)} + "\u2026";
 }
 
 // The methods are nlohmann's SAX interface.
