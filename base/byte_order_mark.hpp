@@ -1,7 +1,6 @@
 // Byte order marks, which Windows editors and shells put at the start of a file.
 #pragma once
 
-#include <string>
 #include <string_view>
 
 namespace usher {
@@ -12,17 +11,11 @@ inline constexpr std::string_view utf8_bom = "\xef\xbb\xbf";
   return text.substr(text.starts_with(utf8_bom) ? utf8_bom.size() : 0);
 }
 
-// True for a UTF-16 byte order mark, or for two ASCII characters in UTF-16 without one.
+// True for a UTF-16 byte order mark, or for two ASCII characters in UTF-16 without one. It only
+// names the cause in a message: no text is decoded by this test.
 [[nodiscard]] constexpr bool looks_like_utf16(std::string_view text) {
   if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) return true;
   return text.size() >= 4 && ((text[0] == 0 && text[2] == 0) != (text[1] == 0 && text[3] == 0));
-}
-
-// Release 0.2.0 treated a byte order mark as part of JWT_KEY. Session tokens, sealed secrets and
-// peers are therefore accepted under both spellings of the key. Never returns an empty key.
-[[nodiscard]] inline std::string with_bom_toggled(std::string_view key) {
-  if (key.starts_with(utf8_bom) && key != utf8_bom) return std::string{without_bom(key)};
-  return std::string{utf8_bom}.append(key);
 }
 
 }  // namespace usher

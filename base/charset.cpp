@@ -9,26 +9,24 @@
 
 namespace usher {
 
-std::optional<std::string> to_utf8(std::string_view bytes, const std::string& charset) {
-  auto converter = Utf8Converter::open(bytes, charset);
-  if (!converter) return std::nullopt;
-  std::string utf8;
-  for (auto piece = converter->next(); !piece.empty(); piece = converter->next()) utf8 += piece;
-  return utf8;
-}
-
-Utf8Converter::Utf8Converter(std::string_view bytes, UConverter* converter)
-    : rest_(bytes), converter_(converter, ucnv_close) {}
+Utf8Converter::Utf8Converter(std::string_view bytes, UConverter* converter,
+                             std::string_view encoding)
+    : rest_(bytes), converter_(converter, ucnv_close), encoding_(encoding) {}
 
 std::optional<Utf8Converter> Utf8Converter::open(std::string_view bytes,
                                                  const std::string& charset) {
-  // ICU would take an unknown name for the name of a file.
+  if (bytes.size() > INT32_MAX) return std::nullopt;
   UErrorCode status = U_ZERO_ERROR;
-  const char* name = ucnv_getAlias(charset.c_str(), 0, &status);
-  if (name == nullptr || bytes.size() > INT32_MAX) return std::nullopt;
-  UConverter* converter = ucnv_open(name, &status);
+  const char* name = ucnv_detectUnicodeSignature(
+      bytes.data(), static_cast<std::int32_t>(bytes.size()), nullptr, &status);
+  // ucnv_open would take an unknown name for the name of a file.
+  if (name == nullptr)
+    name = ucnv_getAlias(charset.empty() ? "UTF-8" : charset.c_str(), 0, &status);
+  UConverter* converter = name == nullptr ? nullptr : ucnv_open(name, &status);
   if (converter == nullptr) return std::nullopt;
-  return Utf8Converter{bytes, converter};
+  ucnv_setToUCallBack(converter, UCNV_TO_U_CALLBACK_STOP, nullptr, nullptr, nullptr, &status);
+  const char* iana_name = ucnv_getStandardName(name, "IANA", &status);
+  return Utf8Converter{bytes, converter, iana_name == nullptr ? name : iana_name};
 }
 
 std::string_view Utf8Converter::next() {
@@ -41,6 +39,7 @@ std::string_view Utf8Converter::next() {
   ucnv_toUnicode(converter_.get(), &end, units.data() + units.size(), &read, read + rest_.size(),
                  nullptr, /*flush=*/1, &status);
   rest_.remove_prefix(static_cast<std::size_t>(read - rest_.data()));
+  has_failed_ = status != U_BUFFER_OVERFLOW_ERROR && U_FAILURE(status) != 0;
   if (status != U_BUFFER_OVERFLOW_ERROR)
     converter_.reset();
   else if (U16_IS_LEAD(end[-1]))

@@ -57,7 +57,7 @@ class Imports(ShopTest):
     def test_what_spreadsheets_save_gives_the_same_seats(self):
         for file in [
                 CLEAN, GERMAN, CLEAN.strip(), "\ufeff" + GERMAN.replace("\n", "\r\n"),
-                GERMAN.encode("cp1252"), CLEAN.replace(",", "\t").encode("utf-16"),
+                ("\ufeff" + GERMAN).encode("utf-16-be"), CLEAN.replace(",", "\t").encode("utf-16"),
                 CLEAN.replace("\n", "\r"), GERMAN.replace("\n", ";\n;;;;\n \n"),
                 'The "big hall, 2047\n\n' + GERMAN, "sep=;\n" + GERMAN, CLEAN + "Total,,4,,1225\n",
                 CLEAN.replace("row,seat", "ROW , Seat No.").replace("02,Stalls", "02,STALLS"),
@@ -69,6 +69,25 @@ class Imports(ShopTest):
                 self.create()
                 self.upload(file)
                 self.assertEqual(self.seats(), SEATS)
+
+    def test_a_file_without_a_byte_order_mark_is_in_the_charset_of_the_request(self):
+        for charset, file in [("windows-1252", GERMAN.encode("cp1252")),
+                              ("utf-16le", GERMAN.encode("utf-16-le")),
+                              ("windows-1252", GERMAN.encode("utf-8-sig"))]:
+            with self.subTest(file):
+                self.create()
+                self.upload(file, kind=f"text/csv; charset={charset}")
+                self.assertEqual(self.seats(), SEATS)
+
+    def test_an_encoding_is_never_guessed(self):
+        self.create()
+        for encoding, file in [("UTF-8", GERMAN.encode("cp1252")),
+                               ("UTF-8", b"\xef\xbb\xbf" + GERMAN.encode("cp1252")),
+                               ("UTF-8", one_row("1 2").encode("utf-16-le")),
+                               ("UTF-16LE", GERMAN.encode("utf-16")[:-1])]:
+            with self.subTest(file):
+                self.assertIn(f"The file is not {encoding} text: save it as UTF-8 "
+                              "(in a spreadsheet, as CSV UTF-8)", str(self.upload(file, 400)))
 
     def test_a_file_with_only_prices_can_be_sent_twice(self):
         self.create()
@@ -353,13 +372,14 @@ class Memory(ShopTest):
     def test_a_bad_file_takes_at_most_three_times_its_size(self):
         is_bounded = not IS_SANITIZED
         plan, csv, seats = "application/json", "text/csv", b'{"zones":[{"rows":[{"seats":['
+        ansi = "; charset=windows-1252"
         long_seat = b'{"seat_number":"' + b"1" * 60_000 + b'"},'
         files = [
             (plan, b"[", b"\n", b"x", 60), (plan, b'{"a":[', b"[],", b"x", 60),
             (plan, b'["', b"a", b"\n", 60), (plan, b'{"', b"a", b'"x', 60),
             (plan, b"[", b"1", b"x", 60), (plan, b"[", b'"' + b"a" * 1000 + b'",', b"x", 60),
-            (plan, seats, long_seat, b"x", 60), (plan, b'["', b"\x80", b"", 60),
-            (csv, b"", b"\x80", b"", 96), (csv, b"\xff\xfe", b"\xac\x20", b"", 96),
+            (plan, seats, long_seat, b"x", 60), (plan + ansi, b'["', b"\x80", b"", 60),
+            (csv + ansi, b"", b"\x80", b"", 96), (csv, b"\xff\xfe", b"\xac\x20", b"", 96),
             (csv, b"\xef\xbb\xbf", b"\x80", b"", 60)]
         for number, (kind, start, repeated, end, mib) in enumerate(files[::1 if IS_LONG else 4]):
             size = mib * MIB // (1 if is_bounded else 8)  # the sanitizer makes parsing slow

@@ -45,8 +45,8 @@ struct ImportedSeats {
 // The error names the line and the cause.
 using SeatImport = std::expected<ImportedSeats, Phrase>;
 
-// Finds the encoding, by the byte order mark or else by `charset`. If that is empty or UTF-8, a
-// file that is not UTF-8 counts as Windows-1252. The importers convert the text as they read it.
+// Checks that the file is text in the encoding of its byte order mark, or else in `charset`, or
+// else in UTF-8. The importers convert the text as they read it.
 [[nodiscard]] std::expected<EncodedText, Phrase> decode_seat_file(std::string bytes,
                                                                   std::string charset);
 [[nodiscard]] SeatImport import_csv(const EncodedText& text, const ImportRules& rules);

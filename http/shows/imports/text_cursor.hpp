@@ -13,7 +13,7 @@ namespace usher::http {
 
 struct EncodedText {
   std::string bytes;
-  std::string charset;  // one that Utf8Converter knows, or empty if the bytes need no conversion
+  std::string charset;  // one that Utf8Converter knows, or empty
 };
 
 // The text must outlive the cursor.
@@ -22,10 +22,9 @@ class TextCursor {
   static constexpr int end = -1;
 
   explicit TextCursor(std::string_view utf8) : piece_(utf8) {}
-  explicit TextCursor(const EncodedText& text) {
-    if (!text.charset.empty()) converter_ = Utf8Converter::open(text.bytes, text.charset);
-    piece_ = converter_ ? without_bom(converter_->next()) : std::string_view{text.bytes};
-  }
+  explicit TextCursor(const EncodedText& text)
+      : converter_(Utf8Converter::open(text.bytes, text.charset)),
+        piece_(without_bom(converter_ ? converter_->next() : std::string_view{})) {}
   TextCursor(const TextCursor&) = delete;
   TextCursor& operator=(const TextCursor&) = delete;
 
