@@ -1,10 +1,10 @@
-#include "cli/announce.hpp"
-
+// `usher announce`: tells a data directory about a change that would otherwise stop the next start.
 #include <CLI/CLI.hpp>
 #include <format>
 #include <string>
 #include <vector>
 
+#include "cli/command_set.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
 #include "server/data_directory.hpp"
 #include "server/key_fingerprints.hpp"

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <format>
 #include <memory>
 #include <utility>
 
@@ -51,8 +52,8 @@ std::string list_of(const std::vector<Chain>& chains) {
     else if (!chain.head->has_caught_up)
       text += "its first upload has not finished";
     else
-      text += std::to_string(chain.head->records()) + " events, complete until " +
-              http::iso_time(chain.head->complete_at);
+      text += std::format("{} events, complete until {}", chain.head->records(),
+                          http::iso_time(chain.head->complete_at));
     text += '\n';
   }
   return text;
@@ -76,14 +77,14 @@ std::string text_of(const ReadFault& fault) {
 
 std::string age_text(std::int64_t seconds) {
   constexpr std::int64_t minute = 60, hour = 60 * minute;
-  if (seconds < 2 * minute) return std::to_string(seconds) + " s";
-  return seconds < 2 * hour ? std::to_string(seconds / minute) + " minutes"
-                            : std::to_string(seconds / hour) + " hours";
+  if (seconds < 2 * minute) return std::format("{} s", seconds);
+  return seconds < 2 * hour ? std::format("{} minutes", seconds / minute)
+                            : std::format("{} hours", seconds / hour);
 }
 
 std::string summary_of(const Chain& chain, const Head& read) {
-  return std::to_string(read.records()) + " events of chain " + chain.name.text() +
-         ", complete until " + http::iso_time(read.complete_at);
+  return std::format("{} events of chain {}, complete until {}", read.records(), chain.name.text(),
+                     http::iso_time(read.complete_at));
 }
 
 std::expected<Head, ReadFault> read_with_progress(const char* what, const Archive& archive,

@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstdio>
+#include <format>
 #include <optional>
 #include <string>
 
 #include "actors/market/shows/local_time.hpp"
 #include "base/host_port.hpp"
 #include "base/text.hpp"
-#include "cli/announce.hpp"
 #include "cli/commands.hpp"
 #include "cli/setup/setup.hpp"
 #include "config/formats.hpp"
@@ -290,7 +290,7 @@ CLI::App* add_backup(CommandSet& all) {
                        ->option_text("FOLDER [backups]");
   auto* const keep =
       backup->add_option("--keep", told.kept_max, "Backups to retain; the oldest are deleted")
-          ->option_text("COUNT [" + std::to_string(told.kept_max) + "]")
+          ->option_text(std::format("COUNT [{}]", told.kept_max))
           ->check(CLI::Range(1, 10'000))
           ->transform(as_decimal);
   backup

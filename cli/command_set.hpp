@@ -54,4 +54,7 @@ class CommandSet {
   std::vector<Command> commands_;
 };
 
+// Adds `usher announce`.
+void add_announce(CommandSet& all);
+
 }  // namespace usher::cli

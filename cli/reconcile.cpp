@@ -1,6 +1,7 @@
 // `usher payments reconcile`: starts a reconciliation on a running node and follows it.
 #include <chrono>
 #include <cstdio>
+#include <format>
 #include <nlohmann/json.hpp>
 #include <thread>
 
@@ -19,18 +20,19 @@ int print_reconciliation(const nlohmann::json& status) {
               each.value("paymentId", "") + " gateway=" + each.value("gatewayId", "") + ": " +
               each.value("detail", "") + (each.value("repaired", false) ? " (repaired)\n" : "\n"));
   }
-  out.print("Checked " + status.at("gatewayPayments").dump() + " gateway payments and " +
-            status.at("orders").dump() + " orders: " + std::to_string(differences.size()) +
-            (differences.size() == 1 ? " difference.\n" : " differences.\n"));
+  out.print(std::format("Checked {} gateway payments and {} orders: {} {}.\n",
+                        status.at("gatewayPayments").dump(), status.at("orders").dump(),
+                        differences.size(),
+                        differences.size() == 1 ? "difference" : "differences"));
   if (!status.value("comparedBalances", true))
     std::fputs("Balances were not compared: the key may not read balance transactions.\n", stderr);
   const bool is_pending = status.value("restorePending", false);
   if (const int waiting = status.value("awaitingConfirmation", 0); waiting > 0)
     out.print(
-        "The restore has lost " + std::to_string(waiting) +
-        (waiting == 1 ? " payment" : " payments") +
-        " that must be refunded or cancelled. Until then, refunds and payouts wait.\n"
-        "If the original shop is stopped for good, run this again with --original-stopped.\n");
+        std::format("The restore has lost {} {} that must be refunded or cancelled. Until then, "
+                    "refunds and payouts wait.\nIf the original shop is stopped for good, run this "
+                    "again with --original-stopped.\n",
+                    waiting, waiting == 1 ? "payment" : "payments"));
   else if (is_pending)
     out.print("The restore is not finished, so refunds and payouts still wait. Run this again.\n");
   return out.finish(differences.empty() && !is_pending ? 0 : 1);

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
+#include <format>
 #include <functional>
 #include <memory>
 #include <nlohmann/json.hpp>
@@ -109,8 +110,9 @@ std::string complaint(const httplib::Result& answer, const std::string& node, in
   if (!answer) return "no answer from " + node + ": " + words_for(answer.error());
   if (answer->status == wanted) return {};
   constexpr int not_authorized = 401;
-  return "the node at " + node + " answered " + std::to_string(answer->status) + ": " +
-         words_in(answer->body) + (answer->status == not_authorized ? hint_on_token() : "");
+  return std::format("the node at {} answered {}: {}{}", node, answer->status,
+                     words_in(answer->body),
+                     answer->status == not_authorized ? hint_on_token() : "");
 }
 
 // The path of the next page; nullopt: this was the last.

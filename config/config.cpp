@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <format>
 #include <fstream>
 #include <set>
 #include <sstream>
@@ -118,8 +119,7 @@ void read_table(const toml::table& table, std::string_view prefix, std::string_v
   for (const auto& [key_node, node] : table) {
     if (errors.size() >= file_errors_max) return;
     const std::string key = join(prefix, key_node.str());
-    const std::string where =
-        std::string{name} + ":" + std::to_string(key_node.source().begin.line);
+    const std::string where = std::format("{}:{}", name, key_node.source().begin.line);
     if (const Setting* setting = find_setting(key)) {
       const std::optional<RawValue> value = raw_value(node);
       const bool is_allowed = value && assign(config, *setting, *value);
@@ -238,13 +238,13 @@ std::expected<void, ConfigError> apply_override(Config& config, const Override& 
 Loaded parse_config(std::string_view toml, std::string_view name,
                     std::span<const Override> overrides) {
   if (const auto refused = find_unsafe_toml(toml))
-    return std::unexpected{Errors{{std::string{name} + ":" + std::to_string(refused->line), "", "",
-                                   std::string{refused->why}}}};
+    return std::unexpected{
+        Errors{{std::format("{}:{}", name, refused->line), "", "", std::string{refused->why}}}};
   const toml::parse_result parsed = toml::parse(toml, name);
   if (!parsed) {
     const toml::parse_error& error = parsed.error();
     const auto line = error.source().begin.line;
-    return std::unexpected{Errors{{std::string{name} + ":" + std::to_string(line), "", "",
+    return std::unexpected{Errors{{std::format("{}:{}", name, line), "", "",
                                    std::string{error.description()} + hint_of_quotes(toml, line)}}};
   }
   Config config = defaults_for(parsed.table(), overrides);
@@ -324,7 +324,7 @@ Errors check(const Config& config) {
   const auto& cluster = config.cluster;
   const std::set<std::string> places{cluster.first_nodes.begin(), cluster.first_nodes.end()};
   must(cluster.first_nodes.size() <= cluster_nodes_max, "cluster.first_nodes",
-       "at most " + std::to_string(cluster_nodes_max) + " nodes; empty for a standalone node");
+       std::format("at most {} nodes; empty for a standalone node", cluster_nodes_max));
   must(places.size() == cluster.first_nodes.size(), "cluster.first_nodes", "each node once");
   must(
       cluster.first_nodes.empty() || cluster.join.empty(), "cluster.join",
@@ -406,8 +406,7 @@ std::optional<std::string> jwt_key_warning(const Secrets& secrets) {
   if (trimmed(key, blanks_and_line_ends) != key)
     return "JWT_KEY starts or ends with whitespace, which is part of the key";
   if (key != *secrets.jwt_key)
-    return "JWT_KEY starts with a byte order mark. Sessions and peers are accepted with or without "
-           "it; remove it once no node runs release 0.2.0";
+    return "JWT_KEY starts with a byte order mark; save it as UTF-8 without one";
   return std::nullopt;
 }
 

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <format>
 #include <string>
 #include <utility>
 
@@ -49,11 +50,12 @@ struct Requirements {
                "must be the endpoint's signing secret, whsec_..., or several separated by commas");
     // A call that is abandoned too early may charge when nobody waits for it any more.
     constexpr std::int64_t pauses_ms = 1'000;
-    setting(stripe_attempts_max * payments.stripe_timeout_ms + pauses_ms <=
-                config.actors.job_time_ms_max,
-            "payments.stripe_timeout",
-            "must be short enough that " + std::to_string(stripe_attempts_max) +
-                " requests plus 1s fit into actors.job_time_max");
+    setting(
+        stripe_attempts_max * payments.stripe_timeout_ms + pauses_ms <=
+            config.actors.job_time_ms_max,
+        "payments.stripe_timeout",
+        std::format("must be short enough that {} requests plus 1s fit into actors.job_time_max",
+                    stripe_attempts_max));
   }
 
   void of_every_shop() {

@@ -1,6 +1,7 @@
 #include "config/sizing.hpp"
 
 #include <algorithm>
+#include <format>
 
 #include "base/scheduler_threads.hpp"
 #include "config/units.hpp"
@@ -87,12 +88,11 @@ void size_memory(Sized& sized, const Machine& machine) {
                               2 * cluster.log_bytes_max + index_bytes +
                               journal.snapshot_cache_bytes;
   if (machine.is_memory_limited)
-    sized.remarks.push_back(
-        where + size_text(static_cast<std::int64_t>(memory / mib * mib)) + ": " +
-        size_text(static_cast<std::int64_t>(journal.block_cache_bytes / mib * mib)) +
-        " for the block cache, " +
-        size_text(static_cast<std::int64_t>(journal.write_buffers_bytes / mib * mib)) +
-        " for write buffers, and at most " + std::to_string(aggregates) + " aggregates in memory");
+    sized.remarks.push_back(std::format(
+        "{}{}: {} for the block cache, {} for write buffers, and at most {} aggregates in memory",
+        where, size_text(static_cast<std::int64_t>(memory / mib * mib)),
+        size_text(static_cast<std::int64_t>(journal.block_cache_bytes / mib * mib)),
+        size_text(static_cast<std::int64_t>(journal.write_buffers_bytes / mib * mib)), aggregates));
   if (taken > memory / 4 * 3 || memory < memory_wanted_min)
     sized.remarks.push_back(where + size_text(static_cast<std::int64_t>(memory / mib * mib)) +
                             ", which may not be enough for the [journal] and [actors] settings");
@@ -128,9 +128,10 @@ std::expected<void, std::string> size_files(Sized& sized, const Machine& machine
                      (sized.config.cluster.is_on() ? files_of_cluster : 0);
   const std::size_t least = rest + tables_min + connections_min;
   if (most < least)
-    return std::unexpected("the limit of open files is " + std::to_string(most) +
-                           ", and a node needs " + std::to_string(least) +
-                           " at least: raise it (ulimit -n, LimitNOFILE=)");
+    return std::unexpected(
+        std::format("the limit of open files is {}, and a node needs {} at least: raise it (ulimit "
+                    "-n, LimitNOFILE=)",
+                    most, least));
   auto& webhooks = sized.config.webhooks.workers;
   webhooks = std::clamp<std::size_t>((most - least) / share_of_webhooks, 1, webhooks);
   rest += webhooks;
@@ -142,10 +143,10 @@ std::expected<void, std::string> size_files(Sized& sized, const Machine& machine
   // One address must not be able to take all of them.
   limits.connections_per_client_max =
       std::min(limits.connections_per_client_max, limits.connections_max * 3 / 4);
-  sized.remarks.push_back("the limit of open files is " + std::to_string(most) + ": at most " +
-                          std::to_string(limits.connections_max) + " connections instead of " +
-                          std::to_string(wanted) +
-                          " (limits.connections_max); the rest is reserved for the store");
+  sized.remarks.push_back(
+      std::format("the limit of open files is {}: at most {} connections instead of {} "
+                  "(limits.connections_max); the rest is reserved for the store",
+                  most, limits.connections_max, wanted));
   return {};
 }
 

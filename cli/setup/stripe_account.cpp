@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <format>
 
 #include "actors/market/accounts/password.hpp"
 #include "actors/market/payments/stripe_exchange.hpp"
@@ -66,7 +67,7 @@ std::expected<std::string, std::string> StripeAccount::register_webhook() {
             {"api_version", std::string{stripe::pinned_version}},
             {"description", "Usher"}};
   for (std::size_t i = 0; i < events.size(); ++i)
-    form.emplace_back("enabled_events[" + std::to_string(i) + ']', events.at(i));
+    form.emplace_back(std::format("enabled_events[{}]", i), events.at(i));
   // libcurl repeats a request whose reused connection breaks, which must not make a second one.
   const stripe::Exchange made{client_.post("/v1/webhook_endpoints", to_hex(random_salt()), form)};
   if (!made.succeeded()) return failure_of(made);

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <cstdint>
 #include <cstdlib>
+#include <format>
 #include <map>
 #include <nlohmann/json.hpp>
 
@@ -53,7 +54,7 @@ class DocumentReader {
   bool end_array() { return close(); }
   bool key(std::string& name) {
     if (++keys_ > keys_max_)
-      return refuse("The JSON has more than " + std::to_string(keys_max_) + " keys");
+      return refuse(std::format("The JSON has more than {} keys", keys_max_));
     name_ = name;
     return true;
   }
@@ -159,9 +160,10 @@ BodyError with_encoding_cause(BodyError error, std::string_view body) {
   for (std::string_view rest = body; !rest.empty();) {
     const std::size_t offset = body.size() - rest.size();
     if (take_code_point(rest) != no_code_point) continue;
-    error.complaint.message =
-        "Malformed JSON: the body is not valid UTF-8 (byte 0x" + to_hex(body.substr(offset, 1)) +
-        " at offset " + std::to_string(offset) + "); convert Latin-1 and other encodings to UTF-8";
+    error.complaint.message = std::format(
+        "Malformed JSON: the body is not valid UTF-8 (byte 0x{} at offset {}); convert Latin-1 and "
+        "other encodings to UTF-8",
+        to_hex(body.substr(offset, 1)), offset);
     break;
   }
   return error;

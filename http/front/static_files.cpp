@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <format>
 #include <system_error>
 
 #include "base/read_file.hpp"
@@ -161,9 +162,9 @@ std::expected<void, std::string> StaticFiles::read_folder(const StaticFileOption
     if (!is_served(*entries)) continue;
     bytes += entries->file_size(ignored);
     if (bytes > options.bytes_max || contents.size() >= options.files_max)
-      return std::unexpected(options.folder.string() + " holds more than " +
-                             std::to_string(options.bytes_max) + " bytes or " +
-                             std::to_string(options.files_max) + " files");
+      return std::unexpected(std::format("{} holds more than {} bytes or {} files",
+                                         options.folder.string(), options.bytes_max,
+                                         options.files_max));
     auto content = read_file(entries->path());
     if (!content)
       return std::unexpected("cannot read " + entries->path().string() + ": " +

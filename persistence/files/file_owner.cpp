@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <format>
 #include <memory>
 #include <string_view>
 #include <system_error>
@@ -66,7 +67,7 @@ std::string closed_file_in(const fs::path& folder) {
     struct stat found{};
     const bool is_known = ::lstat(path.c_str(), &found) == 0;
     return path.string() + " is not accessible to this user" +
-           (is_known ? ": it belongs to user " + std::to_string(found.st_uid) : "");
+           (is_known ? std::format(": it belongs to user {}", found.st_uid) : "");
   }
   return {};
 }

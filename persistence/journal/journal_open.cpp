@@ -1,6 +1,7 @@
 // Opening: make the format, or check it and find where every shard ends. Costs a few reads per
 // shard, however long the journal is; verify.hpp is the check that reads everything.
 #include <algorithm>
+#include <format>
 
 #include "persistence/journal.hpp"
 #include "persistence/journal/copied_parts.hpp"
@@ -13,7 +14,7 @@ namespace usher {
 namespace {
 
 std::string place_name(ShardNumber shard, Offset offset) {
-  return "shard " + std::to_string(shard) + ", offset " + std::to_string(offset);
+  return std::format("shard {}, offset {}", shard, offset);
 }
 
 constexpr const char* advice = "; see `usher verify`, and `usher restore` to go back to a backup";
@@ -39,8 +40,8 @@ std::expected<void, std::string> refuse_other_label(const Store& store, const st
 std::expected<std::unique_ptr<Journal>, std::string> Journal::open(Store& store,
                                                                    JournalOptions options) {
   if (options.shard_count == 0 || options.shard_count > shard_count_max)
-    return std::unexpected("the number of shards must be between 1 and " +
-                           std::to_string(shard_count_max));
+    return std::unexpected(
+        std::format("the number of shards must be between 1 and {}", shard_count_max));
   if (!options.clock_us) return std::unexpected<std::string>("the journal needs a clock");
 
   const auto stored = store.get(Family::meta, keys::format());
@@ -54,15 +55,14 @@ std::expected<std::unique_ptr<Journal>, std::string> Journal::open(Store& store,
   const auto format = keys::read_format_value(**stored);
   if (!format) return failure("the format record is damaged");
   if (!keys::knows_format(format->version))
-    return std::unexpected("this is format " + std::to_string(format->version) +
-                           "; this version supports formats up to " +
-                           std::to_string(keys::format_version_partial));
+    return std::unexpected(std::format("this is format {}; this version supports formats up to {}",
+                                       format->version, keys::format_version_partial));
   const auto ours = check_application(store, journal->options_.application);
   if (!ours) return std::unexpected(ours.error());
   if (format->shard_count != journal->shard_count())
-    return std::unexpected("the data was written with " + std::to_string(format->shard_count) +
-                           " shards and can't be opened with " +
-                           std::to_string(journal->shard_count()));
+    return std::unexpected(
+        std::format("the data was written with {} shards and can't be opened with {}",
+                    format->shard_count, journal->shard_count()));
   // Whoever has named the wrong directory, or the wrong currency, hears that first.
   const auto recovered = refuse_other_label(store, journal->options_.label)
                              .and_then([&] { return journal->recover_holdings(*format); })
@@ -162,7 +162,7 @@ std::expected<void, std::string> Journal::recover() {
 }
 
 std::expected<void, std::string> Journal::recover_shard(ShardNumber shard) {
-  const std::string name = "shard " + std::to_string(shard);
+  const std::string name = std::format("shard {}", shard);
   const auto stored = store_.get(Family::meta, keys::tail(shard));
   if (!stored) return failure(unreadable("the tail of " + name, stored.error()));
   if (*stored) {
@@ -225,14 +225,14 @@ std::expected<void, std::string> Journal::recover_feed() {
     feed_end_.store(*seq);
   }
   if (records != feed_end_.load())
-    return failure("the feed ends at " + std::to_string(feed_end_.load()) + ", but there are " +
-                   std::to_string(records) + " records");
+    return failure(
+        std::format("the feed ends at {}, but there are {} records", feed_end_.load(), records));
 
   const auto promised = store_.acknowledged();
   if (promised && promised->seq > feed_end_.load())
-    return failure("acknowledged records are missing: the journal ends at " +
-                   std::to_string(feed_end_.load()) + ", but " + std::to_string(promised->seq) +
-                   " (" + place_name(promised->shard, promised->offset) + ") was acknowledged");
+    return failure(std::format(
+        "acknowledged records are missing: the journal ends at {}, but {} ({}) was acknowledged",
+        feed_end_.load(), promised->seq, place_name(promised->shard, promised->offset)));
   return {};
 }
 

@@ -1,6 +1,7 @@
 #include "persistence/journal/shard_sources.hpp"
 
 #include <algorithm>
+#include <format>
 #include <tuple>
 
 #include "persistence/journal/erasure.hpp"
@@ -17,7 +18,7 @@ constexpr std::size_t merged_page_bytes = 1 << 20;
 }  // namespace
 
 std::unexpected<std::string> shard_fault(ShardNumber shard, std::string_view what) {
-  return std::unexpected("shard " + std::to_string(shard) + ": " + std::string{what});
+  return std::unexpected(std::format("shard {}: {}", shard, what));
 }
 
 ShardSource::Strings read_logged(const Journal& journal, ShardNumber shard, Offset from,
@@ -69,7 +70,7 @@ std::expected<ShardSource, std::string> cut_after(CommitStamp last, ShardNumber 
     for (const std::string& bytes : *records) {
       const auto record = decode_record(bytes, shard, end.next);
       if (!record || record->previous_hash != end.last_hash)
-        return shard_fault(shard, "a record is damaged at offset " + std::to_string(end.next));
+        return shard_fault(shard, std::format("a record is damaged at offset {}", end.next));
       is_found = record->time > last;
       if (is_found) break;
       end = {end.next + 1, end.epoch, record->time, chain_hash_of(bytes), end.index};
@@ -115,7 +116,7 @@ std::expected<void, std::string> MergedRecords::refill(ShardNumber shard) {
     heads_.emplace(buffer.front().record.time, shard);
   else if (at.next != source.end.next || at.last_hash != source.end.last_hash)
     return shard_fault(shard,
-                       "the records are damaged or missing at offset " + std::to_string(at.next));
+                       std::format("the records are damaged or missing at offset {}", at.next));
   return {};
 }
 

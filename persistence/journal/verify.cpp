@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <exception>
+#include <format>
 #include <iterator>
 #include <tuple>
 #include <utility>
@@ -112,7 +113,7 @@ bool Verification::read_format() {
   const auto format = keys::read_format_value(**stored);
   if (!format) return find({}, {}, "the format is damaged"), false;
   if (!keys::knows_format(format->version))
-    return find({}, {}, "unknown format " + std::to_string(format->version)), false;
+    return find({}, {}, std::format("unknown format {}", format->version)), false;
   report_.shard_count = format->shard_count;
   has_feed_ = format->version != keys::format_version_partial;
   auto held = shards_held_by(store_);
@@ -180,7 +181,7 @@ void Verification::walk_records(ShardNumber shard) {
       continue;
     }
     if (offset != next) {
-      miss(shard, next, "missing: the next record has offset " + std::to_string(offset));
+      miss(shard, next, std::format("missing: the next record has offset {}", offset));
       next = offset;
       chained = false;
     }
@@ -229,11 +230,12 @@ void Verification::check_in_streams(const Record& record) {
 void Verification::check_tail(ShardNumber shard, Offset end) {
   const keys::ShardTail& tail = tails_[shard];
   if (tail.next > end)
-    miss(shard, end, "the records end here, but the shard's tail is " + std::to_string(tail.next));
+    miss(shard, end, std::format("the records end here, but the shard's tail is {}", tail.next));
   else if (tail.next != end)
     find(shard, end,
-         "the records end here, but the shard's tail is " + std::to_string(tail.next) +
-             (was_alone_ ? ""
+         std::format("the records end here, but the shard's tail is {}{}", tail.next,
+                     was_alone_
+                         ? ""
                          : "; this is harmless if the node was killed and restarts successfully"));
   else if (tail.last_hash != walk_.hash || tail.stamp != walk_.time)
     find(shard, end, "the shard's tail doesn't match the hash and time of the last record");
@@ -264,8 +266,7 @@ void Verification::walk_streams(ShardNumber shard) {
   // Every intact record has its entry, so equal numbers mean that no entry is left over.
   else if (entries != walk_.records)
     find(shard, {},
-         std::to_string(entries) + " entries in streams for " + std::to_string(walk_.records) +
-             " intact records");
+         std::format("{} entries in streams for {} intact records", entries, walk_.records));
 }
 
 void Verification::walk_snapshots(ShardNumber shard) {
@@ -331,14 +332,12 @@ void Verification::walk_feed() {
     const auto entry = keys::read_feed_entry(cursor->key(), cursor->value());
     const auto is_known = [&](const keys::FeedRun& run) { return run.shard < report_.shard_count; };
     if (!entry || !std::all_of(entry->runs.begin(), entry->runs.end(), is_known)) {
-      find({}, {}, "the feed's entry after " + std::to_string(next - 1) + " is damaged");
+      find({}, {}, std::format("the feed's entry after {} is damaged", next - 1));
       next = keys::read_feed_key(cursor->key()).value_or(next - 1) + 1;
       continue;
     }
     if (entry->first != next)
-      find({}, {},
-           "the feed continues with " + std::to_string(entry->first) + " after " +
-               std::to_string(next - 1));
+      find({}, {}, std::format("the feed continues with {} after {}", entry->first, next - 1));
     FeedSeq seq = entry->first;
     for (const keys::FeedRun& run : entry->runs)
       for (Offset offset = run.first; offset < run.first + run.count; ++offset)
@@ -354,16 +353,16 @@ void Verification::walk_feed() {
       find(shard, lanes_[shard].next, "the feed doesn't have the shard's records from here on");
   const auto promised = store_.acknowledged();
   if (promised && promised->seq >= next)
-    find(promised->shard, promised->offset,
-         "it was acknowledged as " + std::to_string(promised->seq) + ", but the feed ends at " +
-             std::to_string(next - 1));
+    find(
+        promised->shard, promised->offset,
+        std::format("it was acknowledged as {}, but the feed ends at {}", promised->seq, next - 1));
 }
 
 void Verification::check_place_in_feed(FeedSeq seq, ShardNumber shard, Offset offset) {
-  const std::string entry = "the feed's record " + std::to_string(seq);
+  const std::string entry = std::format("the feed's record {}", seq);
   Lane& lane = lanes_[shard];
   if (offset != lane.next)
-    find(shard, offset, entry + " should be the shard's offset " + std::to_string(lane.next));
+    find(shard, offset, std::format("{} should be the shard's offset {}", entry, lane.next));
   lane.next = offset + 1;
 
   const std::string key = keys::journal(shard, offset);
@@ -385,8 +384,8 @@ void Verification::check_place_in_feed(FeedSeq seq, ShardNumber shard, Offset of
 
 std::string text_of(const Finding& finding) {
   std::string text;
-  if (finding.shard) text += "shard " + std::to_string(*finding.shard);
-  if (finding.shard && finding.offset) text += ", offset " + std::to_string(*finding.offset);
+  if (finding.shard) text += std::format("shard {}", *finding.shard);
+  if (finding.shard && finding.offset) text += std::format(", offset {}", *finding.offset);
   return text.empty() ? finding.what : text + ": " + finding.what;
 }
 

@@ -5,6 +5,7 @@
 #include <rocksdb/utilities/backup_engine.h>
 
 #include <algorithm>
+#include <format>
 #include <iterator>
 #include <limits>
 #include <map>
@@ -146,7 +147,7 @@ BackupInfo info_of(const rocksdb::BackupInfo& from) {
 // A shared table says in its name how long it is: 000012_s7Q..._4711.sst
 bool is_cut_short(const rocksdb::BackupFileInfo& file) {
   return file.relative_filename.starts_with("shared_checksum/") &&
-         !file.relative_filename.ends_with('_' + std::to_string(file.size) + ".sst");
+         !file.relative_filename.ends_with(std::format("_{}.sst", file.size));
 }
 
 std::vector<BackupInfo> infos_of(const rocksdb::BackupEngineReadOnlyBase& backups) {
@@ -239,7 +240,7 @@ std::expected<NextBackup, std::string> prepare_next(rocksdb::DB& db, const fs::p
   for (const auto& file : files) {
     const fs::path name = file.relative_filename;
     const auto [first, last] = there.equal_range(
-        name.stem().string() + "_" + std::to_string(file.size) + name.extension().string());
+        std::format("{}_{}{}", name.stem().string(), file.size, name.extension().string()));
     if (first == last) next.bytes_to_copy += file.size;
     for (auto same = first; same != last; ++same) {
       const fs::path& table = same->second;
@@ -282,13 +283,14 @@ std::expected<BackupInfo, std::string> chosen_of(const std::vector<BackupInfo>& 
                                         [&](const BackupInfo& one) { return one.number == number; })
                          : std::prev(all.end());
   if (found == all.end())
-    return std::unexpected("there is no backup " + (number ? std::to_string(*number) + " " : "") +
+    return std::unexpected("there is no backup " + (number ? std::format("{} ", *number) : "") +
                            "in " + folder.string() +
                            "; `usher backup list` shows those that can be restored");
   if (!found->is_whole)
-    return std::unexpected("backup " + std::to_string(found->number) + " in " + folder.string() +
-                           " is damaged: a file is missing or truncated. If the folder is a copy, "
-                           "copy it again; or select another backup with --backup");
+    return std::unexpected(
+        std::format("backup {} in {} is damaged: a file is missing or truncated. If the folder is "
+                    "a copy, copy it again; or select another backup with --backup",
+                    found->number, folder.string()));
   const bool are_of_one = std::all_of(all.begin(), all.end(), [&](const BackupInfo& each) {
     return each.origin == 0 || each.origin == found->origin;
   });
@@ -366,7 +368,7 @@ std::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest
     const bool is_gone = engine.DeleteBackup(number).ok();
     return std::unexpected(
         "the backup failed because a table is damaged: " + *damage +
-        (is_gone ? "" : ". Remove backup " + std::to_string(number)) +
+        (is_gone ? "" : std::format(". Remove backup {}", number)) +
         ". Earlier backups are kept; check the data directory with `usher verify`");
   }
 
@@ -378,8 +380,8 @@ std::expected<BackupMade, std::string> RocksdbStore::backup(const fs::path& dest
   choose(infos, std::max(kept_max, 1U), made);
   for (const auto old : made.removed)
     if (const auto removed = engine.DeleteBackup(old); !removed.ok())
-      return std::unexpected("the backup succeeded, but backup " + std::to_string(old) +
-                             " can't be removed: " + removed.ToString());
+      return std::unexpected(std::format("the backup succeeded, but backup {} can't be removed: {}",
+                                         old, removed.ToString()));
   return made;
 }
 
@@ -410,8 +412,8 @@ std::expected<void, std::string> RocksdbStore::remove_backup(const fs::path& fol
   if (!backups) return std::unexpected(backups.error());
   const auto removed = (*backups)->DeleteBackup(number);
   if (!removed.ok())
-    return std::unexpected("backup " + std::to_string(number) + " of " + folder.string() +
-                           " can't be removed: " + removed.ToString());
+    return std::unexpected(std::format("backup {} of {} can't be removed: {}", number,
+                                       folder.string(), removed.ToString()));
   return {};
 }
 
@@ -423,7 +425,7 @@ std::expected<BackupInfo, std::string> RocksdbStore::restore(const fs::path& bac
   if (!backups) return std::unexpected(backups.error());
   const auto chosen = chosen_of(infos_of(**backups), number, backups_folder);
   if (!chosen) return std::unexpected(chosen.error());
-  const std::string name = "backup " + std::to_string(chosen->number);
+  const std::string name = std::format("backup {}", chosen->number);
   rocksdb::BackupInfo stored;
   if (const auto found = (*backups)->GetBackupInfo(chosen->number, &stored); !found.ok())
     return std::unexpected(name + " can't be read: " + found.ToString());

@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <ctime>
+#include <format>
 
 #include "persistence/files/file_owner.hpp"
 #include "persistence/rocksdb/rocksdb_memtable.hpp"
@@ -99,7 +100,7 @@ class LossyLogger final : public rocksdb::Logger {
     file_ = std::fopen(name_.c_str(), "we");
   }
   [[nodiscard]] std::string named(std::size_t age) const {
-    return age == 0 ? name_.string() : name_.string() + ".old." + std::to_string(age);
+    return age == 0 ? name_.string() : std::format("{}.old.{}", name_.string(), age);
   }
   void close() {
     if (file_ != nullptr) std::fclose(file_);

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <format>
 #include <utility>
 
 #include "persistence/checksum.hpp"
@@ -37,8 +38,7 @@ bool is_of_one_stream(Family family, const KeyRange& range) {
 }
 
 std::string name_of(const NewestRecord& record) {
-  return "record " + std::to_string(record.seq) + " (shard " + std::to_string(record.shard) +
-         ", offset " + std::to_string(record.offset) + ")";
+  return std::format("record {} (shard {}, offset {})", record.seq, record.shard, record.offset);
 }
 
 // RocksDB does not always tell a read that failed from what is damaged. So the first advice is the
@@ -84,9 +84,9 @@ RecoveredRedo read_redo(const RocksdbDatabase& database) {
     redo.entries.push_back(entry->value().ToString());
   }
   if (entry->Valid() || !entry->status().ok())
-    redo.damage = "entry " + std::to_string(redo.end.number + 1) +
-                  " of the redo log is damaged or missing" +
-                  (entry->status().ok() ? "" : ": " + entry->status().ToString());
+    redo.damage =
+        std::format("entry {} of the redo log is damaged or missing{}", redo.end.number + 1,
+                    entry->status().ok() ? "" : ": " + entry->status().ToString());
   return redo;
 }
 
@@ -136,9 +136,9 @@ std::expected<void, std::string> check_nothing_is_lost(const AckedBound& recover
   if (bound.writes > recovered.writes)
     // In a cluster a record has its number when it is applied, so these may be records, too.
     return std::unexpected(
-        "acknowledged writes are missing: the intact part of the log ends with write " +
-        std::to_string(recovered.writes) + " of " + std::to_string(bound.writes) + ", after " +
-        end);
+        std::format("acknowledged writes are missing: the intact part of the log ends with write "
+                    "{} of {}, after {}",
+                    recovered.writes, bound.writes, end));
   return {};
 }
 

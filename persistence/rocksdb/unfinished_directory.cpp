@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
+#include <format>
 #include <memory>
 #include <system_error>
 #include <utility>
@@ -111,9 +112,10 @@ std::string fault_of_room(const fs::path& folder, std::uint64_t bytes) {
   std::error_code failed;
   const std::uint64_t free = fs::space(folder, failed).available;
   if (failed || bytes <= free - std::min(left_min, free / 2)) return {};
-  return "it needs " + std::to_string(bytes / mib + 1) + " MiB, and " + std::to_string(free / mib) +
-         " MiB are free in " + folder.string() +
-         ". A full disk would stop every node that writes to it: free some space first";
+  return std::format(
+      "it needs {} MiB, and {} MiB are free in {}. A full disk would stop every node that writes "
+      "to it: free some space first",
+      bytes / mib + 1, free / mib, folder.string());
 }
 
 std::string fault_of_new_store(const fs::path& data_dir) {

@@ -1,6 +1,7 @@
 #include "persistence/wal/dropped_shards.hpp"
 
 #include <algorithm>
+#include <format>
 
 #include "persistence/key_layout.hpp"
 
@@ -32,8 +33,8 @@ std::string shard_ranges(const ShardSet& shards) {
   for (std::size_t first = 0; first < shards.size();) {
     std::size_t last = first;
     while (last + 1 < shards.size() && shards[last + 1] == shards[last] + 1) ++last;
-    text += (text.empty() ? "" : ", ") + std::to_string(shards[first]);
-    if (last > first) text += "-" + std::to_string(shards[last]);
+    text += std::format("{}{}", text.empty() ? "" : ", ", shards[first]);
+    if (last > first) text += std::format("-{}", shards[last]);
     first = last + 1;
   }
   return text.empty() ? "none" : text;

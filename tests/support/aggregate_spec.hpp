@@ -8,6 +8,7 @@
 #include <doctest/doctest.h>
 
 #include <optional>
+#include <source_location>
 #include <sstream>
 #include <string>
 #include <utility>
@@ -18,15 +19,9 @@
 
 namespace usher::test {
 
-// Where a specification stands. (Not std::source_location: Clang 14 has none with this library.)
-struct Here {
-  const char* file;
-  int line;
-  static Here current(const char* file = __builtin_FILE(), int line = __builtin_LINE()) {
-    return {file, line};
-  }
-  [[nodiscard]] std::string text() const { return file + (":" + std::to_string(line)); }
-};
+inline std::string file_and_line(std::source_location here) {
+  return here.file_name() + (":" + std::to_string(here.line()));
+}
 
 // The state after a history; nullopt after none.
 template <class A>
@@ -57,36 +52,38 @@ class Outcome {
 
   // Accepted with exactly these events.
   const Outcome& then(const std::vector<typename A::Event>& expected,
-                      Here here = Here::current()) const {
-    INFO("specified in ", here.text(), ", was ", described(decision_));
+                      std::source_location here = std::source_location::current()) const {
+    INFO("specified in ", file_and_line(here), ", was ", described(decision_));
     CHECK(decision_.has_value());
     if (decision_) CHECK((decision_->events == expected));
     return *this;
   }
 
   // Accepted, because it is already so: no event and no effect.
-  const Outcome& then_nothing(Here here = Here::current()) const {
+  const Outcome& then_nothing(std::source_location here = std::source_location::current()) const {
     return then({}, here).then_effects({}, here);
   }
 
   const Outcome& then_effects(const std::vector<typename A::Effect>& expected,
-                              Here here = Here::current()) const {
-    INFO("specified in ", here.text(), ", was ", described(decision_));
+                              std::source_location here = std::source_location::current()) const {
+    INFO("specified in ", file_and_line(here), ", was ", described(decision_));
     CHECK(decision_.has_value());
     if (decision_) CHECK((decision_->effects == expected));
     return *this;
   }
 
-  const Outcome& then_rejected(Rejection why, Here here = Here::current()) const {
-    INFO("specified in ", here.text(), ", was ", described(decision_), ", expected ", name_of(why));
+  const Outcome& then_rejected(Rejection why,
+                               std::source_location here = std::source_location::current()) const {
+    INFO("specified in ", file_and_line(here), ", was ", described(decision_), ", expected ",
+         name_of(why));
     CHECK((!decision_.has_value() && decision_.error() == why));
     return *this;
   }
 
   // What the aggregate wants to be reminded of once the events have happened.
   const Outcome& then_reminders(const std::vector<Reminder>& expected,
-                                Here here = Here::current()) const {
-    INFO("specified in ", here.text());
+                                std::source_location here = std::source_location::current()) const {
+    INFO("specified in ", file_and_line(here));
     CHECK(after_.has_value());
     if (after_) CHECK((A::reminders(*after_) == expected));
     return *this;
@@ -110,8 +107,8 @@ class Given {
     return Given{evolved<A>(state_, events)};
   }
   const Given& then_reminders(const std::vector<Reminder>& expected,
-                              Here here = Here::current()) const {
-    INFO("specified in ", here.text());
+                              std::source_location here = std::source_location::current()) const {
+    INFO("specified in ", file_and_line(here));
     CHECK(state_.has_value());
     if (state_) CHECK((A::reminders(*state_) == expected));
     return *this;

@@ -8,6 +8,7 @@
 #include <asio/ip/v6_only.hpp>
 #include <charconv>
 #include <cstdlib>
+#include <format>
 #include <string_view>
 
 #include "base/log/log.hpp"
@@ -35,8 +36,8 @@ std::expected<tcp, std::string> family_of(int socket) {
   socklen_t name_size = sizeof(name);
   if (getsockopt(socket, SOL_SOCKET, SO_ACCEPTCONN, &listening, &size) != 0 || listening == 0 ||
       getsockname(socket, reinterpret_cast<sockaddr*>(&name), &name_size) != 0)
-    return std::unexpected("inherited descriptor " + std::to_string(socket) +
-                           " is not a listening socket");
+    return std::unexpected(
+        std::format("inherited descriptor {} is not a listening socket", socket));
   if (name.ss_family != AF_INET && name.ss_family != AF_INET6)
     return std::unexpected<std::string>(
         "the service manager's socket must have an address and a port, such as "
@@ -94,8 +95,8 @@ std::expected<std::unique_ptr<Listener>, std::string> Listener::open(const Liste
     if (!endpoint) return std::unexpected(endpoint.error());
     error = bind_and_listen(listener->acceptor_, *endpoint);
     if (error)
-      return std::unexpected("cannot listen on " + address.address + ":" +
-                             std::to_string(address.port) + ": " + error.message());
+      return std::unexpected(std::format("cannot listen on {}:{}: {}", address.address,
+                                         address.port, error.message()));
   }
   listener->acceptor_.non_blocking(true, error);
   return listener;

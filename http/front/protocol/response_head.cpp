@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdio>
-#include <ctime>
+#include <chrono>
+#include <format>
 
 #include "http/front/ascii.hpp"
 
@@ -137,18 +137,8 @@ std::string_view reason_phrase(int status) {
 }
 
 std::string http_date(std::int64_t unix_seconds) {
-  constexpr std::array days = {"Sun", "Mon", "Tue", "Wed", "Thu", "Fri", "Sat"};
-  constexpr std::array months = {"Jan", "Feb", "Mar", "Apr", "May", "Jun",
-                                 "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"};
-  const auto seconds = static_cast<std::time_t>(unix_seconds);
-  std::tm utc{};
-  gmtime_r(&seconds, &utc);
-  std::array<char, 64> text{};  // not strftime: it follows the locale
-  const int size = std::snprintf(text.data(), text.size(), "%s, %02d %s %04d %02d:%02d:%02d GMT",
-                                 days[static_cast<std::size_t>(utc.tm_wday)], utc.tm_mday,
-                                 months[static_cast<std::size_t>(utc.tm_mon)], utc.tm_year + 1900,
-                                 utc.tm_hour, utc.tm_min, utc.tm_sec);
-  return {text.data(), static_cast<std::size_t>(size)};
+  const std::chrono::sys_seconds time{std::chrono::seconds{unix_seconds}};
+  return std::format("{:%a, %d %b %Y %T} GMT", time);
 }
 
 bool may_have_body(int status) { return status >= 200 && status != 204 && status != 304; }

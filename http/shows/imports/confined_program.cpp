@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <csignal>
 #include <cstdlib>
+#include <format>
 #include <optional>
 
 namespace usher::http {
@@ -85,8 +86,8 @@ std::expected<std::string, ProgramFailure> run_confined(const std::vector<std::s
                                     std::to_string(limits.seconds),
                                     "prlimit",
                                     "--core=0",
-                                    "--data=" + std::to_string(limits.memory_bytes),
-                                    "--fsize=" + std::to_string(limits.file_bytes),
+                                    std::format("--data={}", limits.memory_bytes),
+                                    std::format("--fsize={}", limits.file_bytes),
                                     "--"};
   confined.insert(confined.end(), command.begin(), command.end());
   if (const char* path = std::getenv("PATH")) environment.push_back(std::string{"PATH="} + path);

@@ -1,5 +1,6 @@
 #include "http/shows/imports/picture_import.hpp"
 
+#include <format>
 #include <sstream>
 #include <utility>
 #include <vector>
@@ -51,7 +52,7 @@ std::expected<Source, PictureFault> examined(std::string_view upload) {
 }
 
 std::string jpeg(int quality) {
-  return ".jpg[strip,optimize_coding,interlace,background=255,Q=" + std::to_string(quality) + ']';
+  return std::format(".jpg[strip,optimize_coding,interlace,background=255,Q={}]", quality);
 }
 
 File shrunk(const Source& picture, int pixels, const std::string& format) {

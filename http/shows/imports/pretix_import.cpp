@@ -38,7 +38,7 @@ std::expected<std::optional<Point>, Phrase> position_of(const JsonNode& node) {
 std::expected<std::string, Phrase> label_of(const JsonNode& node, std::string_view key,
                                             const Phrase& subject) {
   return read_label(node.text_of(key)).transform_error([&](const Phrase& cause) {
-    return error_in_line(node.line, phrase("{0} {1}", subject, cause)).value();
+    return error_in_line(node.line, phrase("{0} {1}", subject, cause)).error();
   });
 }
 
