@@ -70,14 +70,14 @@ include(cmake/dependencies.cmake)
 include(cmake/shop_dependencies.cmake)
 include(cmake/raft.cmake)
 
-usher_layer(usher_base FOLDERS base LINK dep_icu)
+usher_layer(usher_base FOLDERS base LINK dep_icu dep_curl)
 usher_layer(usher_log FOLDERS base/log LINK usher_base dep_log)
 usher_layer(usher_model FOLDERS actors/runtime/model LINK usher_base)
 usher_layer(usher_domain FILES actors/market/domain/*.cpp LINK usher_model)
 usher_layer(usher_persistence
             FOLDERS persistence persistence/files persistence/journal persistence/rocksdb
                     persistence/wal
-            LINK usher_base dep_rocksdb dep_crypto)
+            LINK usher_base dep_rocksdb dep_isal dep_crypto)
 usher_layer(usher_consensus FOLDERS consensus LINK usher_base ${CMAKE_DL_LIBS})
 # The runtime knows no application: whoever wants one links it (tests/tidy checks the includes).
 usher_layer(usher_runtime_codec FOLDERS actors/runtime/codec LINK usher_model usher_persistence)
@@ -120,7 +120,7 @@ usher_layer(usher_commands FOLDERS cli cli/cluster cli/setup server
             LINK usher_http usher_actors usher_links usher_config usher_log dep_cli dep_httplib dep_cctz
                  usher_mailer)
 target_compile_definitions(usher_commands PRIVATE USHER_VERSION="${PROJECT_VERSION}")
-foreach(layer IN ITEMS base log consensus persistence runtime subscriptions mailer front service)
+foreach(layer IN ITEMS base log consensus persistence runtime subscriptions mailer front)
   usher_units(usher_${layer} "all=.")
 endforeach()
 # Tests link other files in the place of those that are compiled apart.
@@ -131,7 +131,7 @@ usher_units(usher_domain "apart=/show.cpp|/subscription.cpp" "orders=/sales/" "t
             "others=.")
 usher_units(usher_actors "apart=/buyer_calls"
             "shows=/shows/|/show_entry" "events=/events/" "payments=/(payments|outbound)/"
-            "cold=/(customers|identity|invoices)/|/audience/box_office"
+            "cold=/(customers|identity|invoices|migration)/|/audience/box_office"
             "cold=/ledger/(backup_time|payouts|reconcil|restore_)"
             "wiring=/wiring/" "baskets=/baskets/|/sales/parts"
             "ledger=/(ledger|audience|codes|language)/" "archive=/archive/" "sales=.")
@@ -141,8 +141,12 @@ usher_units(usher_http "core=^http/(core|page)/|/ledger/(ledger_text|.*_view)"
             "cold=/events/(subscriptions|tokens)|/shows/(productions|seat_marks)"
             "cold=/sales/(reconciliation|refunds|seller_|settlements)"
             "baskets=/baskets/" "shows=/shows/" "routes=.")
+usher_units(usher_service "apart=^service/reply" "all=.")
 usher_units(usher_commands "server=^server/" "cold=.")
 usher_optimise(-O1 usher_commands usher_service usher_mailer)
+if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_FLAGS_RELEASE MATCHES -O2)
+  set_source_files_properties(service/reply.cpp PROPERTIES COMPILE_OPTIONS -O2)  # every request runs it
+endif()
 usher_optimise(-Og usher_config usher_api_page)
 include(cmake/catalogues.cmake)
 include(cmake/templates.cmake)

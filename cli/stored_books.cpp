@@ -9,7 +9,7 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/domain/ledger/treasury.hpp"
-#include "actors/market/invoices/invoice_service.hpp"
+#include "actors/market/invoices/invoicers.hpp"
 #include "actors/market/invoices/seller_zone.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/projections/view_page.hpp"

@@ -406,8 +406,7 @@ std::optional<std::string> jwt_key_warning(const Secrets& secrets) {
   if (trimmed(key, blanks_and_line_ends) != key)
     return "JWT_KEY starts or ends with whitespace, which is part of the key";
   if (key != *secrets.jwt_key)
-    return "JWT_KEY starts with a byte order mark. Sessions ignore it, but the nodes of a cluster "
-           "need identical keys: all with the mark, or all without";
+    return "JWT_KEY starts with a byte order mark, which is ignored: remove it";
   return std::nullopt;
 }
 

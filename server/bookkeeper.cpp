@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "actors/market/core/codec.hpp"
-#include "actors/market/invoices/issuing.hpp"
+#include "actors/market/invoices/invoicers.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/payouts.hpp"
 #include "actors/market/migration/migration.hpp"

@@ -1,7 +1,8 @@
-// The shop as routes, simulations and benchmarks see it: one small service for each concern. This
-// header only declares them, so a file includes and depends on just the services that it calls.
+// The shop as routes, simulations and benchmarks see it: ask(), get() and list() for any
+// aggregate, and a service for each concern that has logic or state of its own. This header only
+// declares the services, so a file includes and depends on just those that it calls.
 //
-// A service's method returns a Task (core/task.hpp), which any thread may await or start. It gets
+// Each call returns a Task, which any thread may await or start. It gets
 // exactly one answer, also on timeout, overload and shutdown. A command is answered when its events
 // are durable. Reads are linearizable unless they say otherwise, and an unknown id is rejected as
 // not_found.
@@ -9,11 +10,14 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/shop_rules.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/permission.hpp"
+#include "actors/runtime/compiled.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 
@@ -21,27 +25,22 @@ class AccountService;
 class AdmissionService;
 class AllocationService;
 class AudienceService;
-class AuditLog;
 class DeclineLimit;
 class FeedService;
 class HoldLimits;
 class IdentityService;
-class InvoiceService;
 class LeaderCalls;
 class LedgerService;
 class MailLimits;
 class MailOutbox;
 class OrderService;
-class OrganisationService;
 class PasswordService;
 class PaymentService;
-class ProductionService;
+class RemoteQueries;
 class RequestKeys;
 class ShowService;
 class SubscriptionDoor;
 class TicketService;
-class VenueService;
-class VoucherService;
 class WaitingRooms;
 
 // The node's clock, and new ids. An order and its payments have the slot of their ticket.
@@ -54,13 +53,24 @@ class IdSource {
   [[nodiscard]] virtual PaymentId new_payment_id(Slot slot) = 0;
 };
 
+// A list (actors/runtime/queries/list_query.hpp) whose context is the runtime. Its header says
+// `extern template`, its source instantiates this, and wiring/node.cpp defines it.
+template <class Query>
+struct CompiledList {
+  static void define(RemoteQueries& queries);
+  static Task<Page<typename Query::Item>> read(RemoteQueries& queries, Query&& query);
+};
+struct ListPlan;
+class ShardScan;
+
 struct Market {
+  Door& door;
+  RemoteQueries& queries;
   IdSource& ids;
   RequestKeys& request_keys;
   MailOutbox& outbox;
   AccountService& accounts;
   PasswordService& passwords;
-  AuditLog& audit;
   TicketService& tickets;
   ShowService& shows;
   AllocationService& allocation;
@@ -73,18 +83,28 @@ struct Market {
   SubscriptionDoor& subscriptions;
   HoldLimits& holds;
   LedgerService& ledger;
-  OrganisationService& organisations;
-  ProductionService& productions;
-  VoucherService& vouchers;
-  InvoiceService& invoices;
   AudienceService& audience;
   IdentityService& identity;
   LeaderCalls& leaders;
   MailLimits& mail_limits;
-  VenueService& venues;
   const ShopRules& rules;
 
   [[nodiscard]] TimeMs now() const { return ids.now(); }
+
+  // Tickets, orders, accounts and shows go through their services instead.
+  template <class A>
+  Task<Seen<A>> ask(typename A::Key key, typename A::Command command,
+                    const AskOptions& options) const {
+    return Compiled<A>::ask(door, {std::move(key), std::move(command)}, options);
+  }
+  template <class A>
+  Task<Seen<A>> get(typename A::Key key, TimeMs deadline) const {
+    return Compiled<A>::get(door, {std::move(key)}, deadline);
+  }
+  template <class Query>
+  Task<Page<typename Query::Item>> list(Query query) const {
+    return CompiledList<Query>::read(queries, std::move(query));
+  }
 };
 
 // The first argument of a use case: who calls, and how long each of its steps may take.

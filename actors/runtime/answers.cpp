@@ -16,4 +16,8 @@ std::string_view name_of(Failure failure) {
   return "unavailable";
 }
 
+std::unexpected<Refusal> awaits_upgrade() {
+  return std::unexpected{Refusal{Failure::unavailable, 0, {}, 0, std::string{awaits_upgrade_code}}};
+}
+
 }  // namespace usher

@@ -42,6 +42,10 @@ inline std::unexpected<Refusal> failed_with(Failure failure) {
   return std::unexpected(Refusal{failure, 0, {}});
 }
 
+// The refusal of a request that not all nodes of the cluster understand yet.
+inline constexpr std::string_view awaits_upgrade_code = "awaits_upgrade";
+[[nodiscard]] std::unexpected<Refusal> awaits_upgrade();
+
 // The aggregate behind the command: durable, never older than the answer that it is.
 template <class A>
 struct Seen {

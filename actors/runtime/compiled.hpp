@@ -29,6 +29,19 @@ struct Record;
 struct ResidentKind;
 struct Runtime;
 struct Told;
+template <class T, class E>
+class Task;
+
+// These two let Compiled<A> name the key and the command of an incomplete A.
+template <class A>
+struct CommandTo {
+  typename A::Key key;
+  typename A::Command command;
+};
+template <class A>
+struct KeyTo {
+  typename A::Key key;
+};
 
 using AnyState = std::shared_ptr<const void>;
 using RequestPtr = caf::intrusive_ptr<AnyRequest>;  // CAF messages must be copyable
@@ -48,6 +61,8 @@ struct Compiled {
                     const Callback<Told>& done);
   // door.hpp
   static Callback<Seen<A>> admit(Door& door, Callback<Seen<A>>&& done);
+  static Task<Seen<A>, Refusal> ask(Door& door, CommandTo<A>&& request, const AskOptions& options);
+  static Task<Seen<A>, Refusal> get(Door& door, KeyTo<A>&& request, TimeMs deadline);
   // projections/stored_state.hpp. Both return null if the bytes cannot be decoded.
   static AnyState decode(std::string_view snapshot);
   static AnyState evolve(const void* before, const Record& record);

@@ -22,6 +22,7 @@
 #include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
 #include "actors/runtime/runtime.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 
@@ -33,9 +34,12 @@ class Door {
   [[nodiscard]] const Runtime& runtime() const { return runtime_; }
 
   // Set `until`: an accepted command is answered when that holds, or at the deadline.
+  // During a rolling upgrade, a command that some node cannot read is refused.
   template <class A>
   void ask(typename A::Key key, typename A::Command command, AskOptions options,
            std::optional<typename Hosted<A>::Wait> until, Callback<Seen<A>> done) {
+    if constexpr (requires { all_nodes_read(command); })
+      if (!all_nodes_read(command)) return done(awaits_upgrade());
     auto admitted = Compiled<A>::admit(*this, std::move(done));
     if (!admitted) return;
     if (runtime_.gauges.journal_failed.load(std::memory_order_relaxed))
@@ -260,6 +264,22 @@ class Door {
 template <class A>
 Callback<Seen<A>> Compiled<A>::admit(Door& door, Callback<Seen<A>>&& done) {
   return door.admit(std::move(done));
+}
+
+template <class A>
+Task<Seen<A>> Compiled<A>::ask(Door& door, CommandTo<A>&& request, const AskOptions& options) {
+  return from_callback<Seen<A>>(
+      [&door, request = std::move(request), options](Callback<Seen<A>> done) mutable {
+        door.ask<A>(std::move(request.key), std::move(request.command), options, std::move(done));
+      });
+}
+
+template <class A>
+Task<Seen<A>> Compiled<A>::get(Door& door, KeyTo<A>&& request, TimeMs deadline) {
+  return from_callback<Seen<A>>(
+      [&door, key = std::move(request.key), deadline](Callback<Seen<A>> done) mutable {
+        door.get<A>(std::move(key), deadline, std::move(done));
+      });
 }
 
 }  // namespace usher

@@ -6,7 +6,6 @@
 #include "actors/market/admission/own_answers.hpp"
 #include "actors/market/admission/test_sales.hpp"
 #include "actors/market/admission/ticket_code.hpp"
-#include "actors/market/admission/undo_admission.hpp"
 #include "actors/market/audience/order_search.hpp"
 #include "actors/market/domain/sales/order_number.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"

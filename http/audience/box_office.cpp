@@ -1,10 +1,9 @@
 // The box office: selling, moving a buyer, an order's contact, the cash report, and unpaid refunds.
-#include "actors/market/audience/box_office.hpp"
-
 #include <utility>
 
 #include "actors/market/admission/own_answers.hpp"
 #include "actors/market/audience/contacts.hpp"
+#include "actors/market/audience/reservations.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "http/accounts/access.hpp"

@@ -11,7 +11,7 @@
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/payment_service.hpp"
-#include "actors/market/venues/venue_service.hpp"
+#include "actors/market/venues/venue_records.hpp"
 #include "http/accounts/access.hpp"
 #include "http/baskets/access.hpp"
 #include "http/baskets/basket_forms.hpp"
@@ -35,7 +35,7 @@ namespace {
 
 // GET /api/seller/gift-cards  ->  200 | 401 | 403 | 503
 Reply get_offer(Context& context, const Request&, const UserId& seller) {
-  const auto venue = co_await context.market.venues.get(seller, context.deadline());
+  const auto venue = co_await read_venue(context.call_by({}), seller);
   const auto sums =
       co_await sums_of(context.call_by({}), seller, context.market.ledger.gateway().mode());
   const Currency& currency = context.options.currency();
@@ -62,7 +62,7 @@ Reply put_offer(Context& context, const Request& request, const JsonValue& body,
                              phrase("Gift cards need a shop without payouts"));
   if (is_on) co_await require_approval(context.call_by(seller), seller, "");
   const Venue::Command offer = Venue::OfferGiftCards{is_on};
-  co_await context.market.venues.change(seller, offer, context.ask_options());
+  co_await change_venue(context.call_by({}), seller, offer);
   co_return co_await get_offer(context, request, seller);
 }
 

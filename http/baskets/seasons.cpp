@@ -7,7 +7,7 @@
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/payment_service.hpp"
 #include "actors/market/shows/shared_reads.hpp"
-#include "actors/market/venues/venue_service.hpp"
+#include "actors/market/venues/venue_records.hpp"
 #include "http/accounts/access.hpp"
 #include "http/baskets/access.hpp"
 #include "http/baskets/basket_forms.hpp"
@@ -51,7 +51,7 @@ struct Offers {
 using OfferCache = SharedReads<Offers>;
 
 Task<OfferCache::Value> read_offers(Invocation call, UserId seller, Currency currency) {
-  auto venue = co_await call.market.venues.get(seller, call.deadline());
+  auto venue = co_await read_venue(call, seller);
   std::erase_if(venue.seasons, [](const Season& each) { return !each.is_on_sale; });
   if (venue.sells_gift_cards || !venue.seasons.empty()) {
     const auto status = co_await status_of_seller(call, seller);
@@ -87,7 +87,7 @@ Reply get_offers(std::shared_ptr<OfferCache> cache, Context& context, const Requ
 
 // GET /api/seasons  ->  200 | 401 | 403 | 503
 Reply list_seasons(Context& context, const Request&, const UserId& seller) {
-  const auto venue = co_await context.market.venues.get(seller, context.deadline());
+  const auto venue = co_await read_venue(context.call_by({}), seller);
   co_return private_json(200, json_of([&](JsonWriter& json) {
                            write_seasons(json, context.options.currency(), seller, venue.seasons);
                          }));
@@ -95,7 +95,7 @@ Reply list_seasons(Context& context, const Request&, const UserId& seller) {
 
 // The answer to a repeated PUT.
 Reply get_saved(Context& context, const Request&, const UserId& seller, const SeasonId& id) {
-  const auto venue = co_await context.market.venues.get(seller, context.deadline());
+  const auto venue = co_await read_venue(context.call_by({}), seller);
   const Season* season = venue.season(id);
   if (!season) co_return not_found();
   co_return private_json(200, json_of([&](JsonWriter& json) {
@@ -116,7 +116,7 @@ Reply put_season(Context& context, const Request& request, const JsonValue& body
 // DELETE /api/seasons/:id  ->  204 | 401 | 403 | 404 | 503
 Reply delete_season(Context& context, const Request&, const UserId& seller, const SeasonId& id) {
   const Venue::Command remove = Venue::RemoveSeason{id};
-  co_await context.market.venues.change(seller, remove, context.ask_options());
+  co_await change_venue(context.call_by({}), seller, remove);
   co_return no_content();
 }
 

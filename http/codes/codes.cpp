@@ -60,7 +60,7 @@ std::string made_up_code(const std::string& secret) {
 Task<Seen<Show>> scope_of_code(Invocation call, Voucher::Terms terms) {
   if (terms.show) co_return co_await call.market.shows.get(*terms.show, call.deadline());
   const auto production =
-      co_await call.market.productions.get(terms.production.value(), call.deadline());
+      co_await call.market.get<Production>(terms.production.value(), call.deadline());
   co_return model_in(production);
 }
 
@@ -107,7 +107,7 @@ Reply post_code(Context& context, const Request& request, const JsonValue& body,
 // GET /api/codes?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
 Reply list_codes(Context& context, const Request& request, const UserId& seller,
                  const Paging& paging) {
-  const auto page = co_await page_from(context.market.vouchers.vouchers_of(seller, paging.wanted));
+  const auto page = co_await page_from(context.market.list(VouchersOf{seller, paging.wanted}));
   const auto write = [&](JsonWriter& json, const VoucherRow& row) {
     write_code(json, row.id, row.state, context.options.currency());
   };
@@ -118,7 +118,7 @@ Reply list_codes(Context& context, const Request& request, const UserId& seller,
 RouteTask<VoucherRow> own_code(Context& context, const Request& request) {
   const auto caller = co_await user_or_key(context, request);
   const auto id = co_await path_id<VoucherId>(context, request);
-  const auto voucher = co_await attempt(context.market.vouchers.get(id, context.deadline()));
+  const auto voucher = co_await attempt(read_voucher(context.call_by({}), id));
   if (!voucher && is(voucher.error(), Rejection::not_found)) co_return std::unexpected{not_found()};
   if (!voucher) co_return std::unexpected{problem(voucher.error())};
   co_await refuse_unless_allowed(context, caller, Action::manage_show, voucher->state->seller,

@@ -211,7 +211,7 @@ void write_audit_row(JsonWriter& json, const AuditRow& row, const Addresses& add
 
 // GET /api/admin/audit?limit&after  ->  200 | 400 | 401
 Reply list_audit(Context& context, const Request& request, const Paging& paging) {
-  const auto page = co_await page_from(context.market.audit.list(paging.wanted));
+  const auto page = co_await page_from(context.market.list(OperatorActions{paging.wanted}));
   std::set<UserId> operators;
   for (const AuditRow& row : page.rows) {
     if (row.state.by) operators.insert(*row.state.by);
@@ -232,8 +232,9 @@ Task<Seen<AuditEntry>> record_audit(Context& context, const Request& request, Au
   AuditEntry::State entry{action, std::move(target), std::move(reason), request.client,
                           context.market.now()};
   if (!request.verified_as.empty()) entry.by = UserId{request.verified_as};
-  return context.market.audit.ask(AuditId{context.market.ids.new_ticket_id().bytes()},
-                                  AuditEntry::Record{std::move(entry)}, context.ask_options());
+  return context.market.ask<AuditEntry>(AuditId{context.market.ids.new_ticket_id().bytes()},
+                                        AuditEntry::Record{std::move(entry)},
+                                        context.ask_options());
 }
 
 RouteTask<> refuse_unless_audited(Context& context, const Request& request, AuditAction action,

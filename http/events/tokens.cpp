@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "actors/market/events/delivery/token_revocation.hpp"
+#include "actors/market/events/delivery/subscription_door.hpp"
 #include "base/hex.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"

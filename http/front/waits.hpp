@@ -2,15 +2,7 @@
 // front stops: the client of a route that is given up gets 503 (service/reply.hpp).
 #pragma once
 
-#include <exception>
-
 namespace usher::http {
-
-struct GivenUp final : std::exception {
-  [[nodiscard]] const char* what() const noexcept override {
-    return "the wait for the response was cancelled";
-  }
-};
 
 // One in the ring of its thread; only that thread touches it. Or the ring itself.
 class Wait {

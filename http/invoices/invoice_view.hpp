@@ -6,7 +6,7 @@
 #include <string>
 #include <utility>
 
-#include "actors/market/invoices/invoice_service.hpp"
+#include "actors/market/invoices/invoicers.hpp"
 #include "base/json_writer.hpp"
 
 namespace usher::http {

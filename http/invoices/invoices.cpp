@@ -28,7 +28,8 @@ constexpr std::size_t report_page_rows = 2'000;
 // GET /api/seller/invoice-details  ->  200 | 401 | 403 | 503
 // Its fields are empty until the seller has entered them.
 Reply get_details(Context& context, const Request&, const UserId& seller) {
-  const auto known = co_await attempt(context.market.invoices.get(seller, context.deadline()));
+  const auto known =
+      co_await attempt(context.market.get<Invoicer>(invoicer_of(seller), context.deadline()));
   if (!known && !is(known.error(), Rejection::not_found)) co_return problem(known.error());
   const auto zone = co_await find_seller_zone(context.call_by({}), seller);
   co_return private_json(
@@ -37,19 +38,20 @@ Reply get_details(Context& context, const Request&, const UserId& seller) {
 
 // PUT /api/seller/invoice-details  ->  200 | 400 | 401 | 403 | 412 | 503
 Reply put_details(Context& context, const Request&, const JsonValue& body, const UserId& seller) {
-  const auto known = co_await attempt(context.market.invoices.get(seller, context.deadline()));
+  const auto known =
+      co_await attempt(context.market.get<Invoicer>(invoicer_of(seller), context.deadline()));
   if (!known && !is(known.error(), Rejection::not_found)) co_return problem(known.error());
   const auto current = known ? known->state->details : Invoicer::Details{};
   const auto details = co_await read_invoice_details(body, current);
-  const Invoicer::Command set = Invoicer::SetDetails{details};
-  const auto saved = co_await context.market.invoices.ask(seller, set, context.ask_options());
+  const auto saved = co_await set_invoice_details(context.call_by({}), seller, details);
   const auto zone = co_await find_seller_zone(context.call_by({}), seller);
   co_return private_json(200, invoice_details_json(saved.state->details, zone));
 }
 
 // GET /api/seller/bank-account  ->  200 | 401 | 403 | 503
 Reply get_bank(Context& context, const Request&, const UserId& seller) {
-  const auto known = co_await attempt(context.market.invoices.get(seller, context.deadline()));
+  const auto known =
+      co_await attempt(context.market.get<Invoicer>(invoicer_of(seller), context.deadline()));
   if (!known && !is(known.error(), Rejection::not_found)) co_return problem(known.error());
   const BankAccount bank = known ? known->state->bank.value_or(BankAccount{}) : BankAccount{};
   co_return private_json(200, json_of([&](JsonWriter& json) { write_bank_account(json, bank); }));
@@ -62,8 +64,8 @@ Reply change_bank(Context& context, const Request& request, const JsonValue& bod
   Invoicer::SetBank set;
   if (request.method == "PUT") set.bank = co_await read_bank_account(body);
   const Invoicer::Command command = set;
-  const auto saved =
-      co_await attempt(context.market.invoices.ask(seller, command, context.ask_options()));
+  const auto saved = co_await attempt(
+      context.market.ask<Invoicer>(invoicer_of(seller), command, context.ask_options()));
   if (!saved && !is(saved.error(), Rejection::not_found)) co_return problem(saved.error());
   if (!saved && set.bank)
     co_return error_response(400, code::invalid_bank_account,
@@ -76,7 +78,7 @@ Reply list_documents(Context& context, const Request& request, const ReportPerio
   const PageLimits& limits = context.options.pages;
   const auto scope = scope_of(context.history(), request, list_path, period.times.seller.text);
   const auto wanted = co_await read_page(request, limits, scope);
-  const auto page = co_await page_from(context.market.invoices.documents_in(period.times, wanted));
+  const auto page = co_await page_from(context.market.list(DocumentsIn{period.times, wanted}));
   const auto write = [&](JsonWriter& json, const RatedDocument& document) {
     write_document(json, document, context.options.currency());
   };
@@ -99,7 +101,7 @@ RouteTask<> each_document(Context& context, SellerPeriod period, DocumentVisit v
   co_await refuse_download(context, period.seller);
   PageRequest wanted{report_page_rows, {}, period.seller.text};
   do {
-    const auto page = co_await context.market.invoices.documents_in(period, wanted);
+    const auto page = co_await context.market.list(DocumentsIn{period, wanted});
     for (const RatedDocument& document : page.rows) visit(document);
     wanted.after = page.next;
   } while (wanted.after);
@@ -117,7 +119,7 @@ Reply export_documents(Context& context, const Request& request, const ReportPer
 // GET /api/seller/tax-report?from&to&timeZone  ->  200 | 400 | 401 | 403 | 429 | 503
 Reply get_tax_report(Context& context, const Request&, const ReportPeriod& period) {
   const PageRequest one{1, {}, period.times.seller.text};
-  const auto waiting = co_await context.market.invoices.orders_to_bill(period.times.seller, one);
+  const auto waiting = co_await context.market.list(OrdersToBill{period.times.seller, one});
   TaxReport report;
   co_await each_document(context, period.times, std::bind_front(&TaxReport::add, &report));
   co_return private_json(200, json_of([&](JsonWriter& json) {

@@ -34,7 +34,7 @@ Response operator_response(const Organisation::State& organisation) {
 // GET /api/admin/organisations?limit&after  ->  200 | 400 | 401 | 410 | 503
 Reply list_all(Context& context, const Request& request, const Paging& paging) {
   const auto page =
-      co_await page_from(context.market.organisations.list(std::nullopt, paging.wanted));
+      co_await page_from(context.market.list(Organisations{std::nullopt, paging.wanted}));
   const auto write = [](JsonWriter& json, const OrganisationRow& row) {
     write_for_operator(json, row.state);
   };
@@ -67,10 +67,9 @@ Reply rule(Ruling ruling, AuditAction action, Context& context, const Request& r
                              phrase("The organisation has another name now: {0}", before.name));
   co_await refuse_unless_audited(context, request, action, before.seller.text);
   const Organisation::Command command = Organisation::Rule{ruling};
-  const AskOptions options{context.deadline(),
-                           approves ? std::optional{found.version} : std::nullopt};
-  const auto ruled =
-      co_await attempt(context.market.organisations.ask(before.seller, command, options));
+  const auto if_version = approves ? std::optional{found.version} : std::nullopt;
+  const auto ruled = co_await attempt(
+      change_organisation(context.call_by({}), before.seller, command, if_version));
   if (!ruled && is(ruled.error(), Rejection::stale_version))
     co_return problem(failed_with(Failure::unavailable).error());  // a repeat checks the name again
   if (!ruled) co_return problem(ruled.error());

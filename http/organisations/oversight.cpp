@@ -10,10 +10,10 @@
 #include <utility>
 
 #include "actors/market/audience/order_search.hpp"
-#include "actors/market/codes/voucher_service.hpp"
+#include "actors/market/codes/vouchers.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_access.hpp"
-#include "actors/market/shows/productions/production_service.hpp"
+#include "actors/market/shows/productions/production_lists.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
 #include "http/accounts/access.hpp"
@@ -161,12 +161,12 @@ Task<UserId> owner_of(Invocation call, Owner owner, OrderId id) {
     co_return ticket.state->listing.owner;
   }
   if (owner == Owner::code) {
-    const auto voucher = co_await market.vouchers.get(VoucherId{id.bytes()}, call.deadline());
+    const auto voucher = co_await read_voucher(call, VoucherId{id.bytes()});
     co_return voucher.state->seller;
   }
   if (owner == Owner::production) {
     const auto production =
-        co_await market.productions.get(ProductionId{id.bytes()}, call.deadline());
+        co_await market.get<Production>(ProductionId{id.bytes()}, call.deadline());
     co_return production.state->show.seller;
   }
   const auto show = co_await show_summary(call, ShowId{id.bytes()});
@@ -276,7 +276,7 @@ Reply list_log(Context& context, const Request& request, const OrganisationReque
   const auto id = co_await path_id<OrganisationId>(context, request);
   const std::string path = "/api/organisations/" + id.hex() + "/log";
   const auto paging = co_await Paged{.has_large_rows = true}.at(path, context, request);
-  const auto page = co_await page_from(context.market.audit.list(id, paging.wanted));
+  const auto page = co_await page_from(context.market.list(MemberActions{id, paging.wanted}));
   std::set<UserId> users;
   for (const AuditRow& row : page.rows)
     users.insert({row.state.member.value().user, {row.state.target}});

@@ -8,7 +8,7 @@
 
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
-#include "actors/market/venues/venue_service.hpp"
+#include "actors/market/venues/venue_records.hpp"
 #include "base/json_writer.hpp"
 #include "http/core/context.hpp"
 #include "http/core/json_views.hpp"
@@ -115,7 +115,7 @@ Reply embedded_page(Context& context, const Request& request, const StaticFiles&
   const auto allowed = co_await attempt(charge_request(context, request));
   if (!allowed) co_return plain_text(429, "Too many requests\n", request);
   const UserId seller{request.path.substr(embed_path.size())};
-  const auto venue = co_await attempt(context.market.venues.get(seller, context.deadline()));
+  const auto venue = co_await attempt(read_venue(context.call_by({}), seller));
   if (!venue) co_return plain_text(503, "Service unavailable\n", request);
   Response response;
   response.body = with_needed_parts(files.index_html(), request);

@@ -1,7 +1,7 @@
 // Refunds of a sale, voiding its tickets without one, and putting void tickets back on sale.
 #include <algorithm>
 
-#include "actors/market/admission/give_back.hpp"
+#include "actors/market/admission/resale.hpp"
 #include "actors/market/ledger/books.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/show_summary.hpp"

@@ -35,7 +35,7 @@ struct Found {
 };
 
 RouteTask<Found> read_production(Context& context, ProductionId id) {
-  const auto production = co_await context.market.productions.get(id, context.deadline());
+  const auto production = co_await context.market.get<Production>(id, context.deadline());
   co_return Found{id, production};
 }
 
@@ -230,8 +230,9 @@ Reply move_all(Show::Stage stage, Context& context, const Request& request, cons
 // GET /api/productions/mine?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
 Reply list_mine(Context& context, const Request& request, const UserId& seller,
                 const Paging& paging) {
-  const auto page =
-      co_await page_from(context.market.productions.productions_of(seller, paging.wanted));
+  ProductionsOf query{seller, paging.wanted};
+  query.page.limit = std::min(query.page.limit, ProductionsOf::rows_max);
+  const auto page = co_await page_from(context.market.list(std::move(query)));
   const auto write = [](JsonWriter& json, const ProductionRow& row) {
     write_production_summary(json, row.id, row.state);
   };

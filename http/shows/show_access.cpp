@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "actors/market/invoices/invoice_service.hpp"
+#include "actors/market/invoices/invoicers.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/allocation/allocation_service.hpp"
-#include "actors/market/shows/productions/production_service.hpp"
+#include "actors/market/shows/productions/production_lists.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
@@ -120,7 +120,7 @@ RouteTask<> refuse_tax_without_invoices(Context& context, UserId seller,
                                         const Show::Details& details) {
   if (!details.tax) co_return {};
   const auto invoicer =
-      co_await attempt(context.market.invoices.get(std::move(seller), context.deadline()));
+      co_await attempt(context.market.get<Invoicer>(invoicer_of(seller), context.deadline()));
   if (invoicer) co_return {};
   if (!is(invoicer.error(), Rejection::not_found))
     co_return std::unexpected{problem(invoicer.error())};
@@ -142,7 +142,7 @@ RouteTask<> charge_change(Context& context, const Request& request, FoundShow sh
   std::size_t shows = 1;
   if (!is_show) {
     const auto production =
-        co_await context.market.productions.get(ProductionId{show.id.bytes()}, context.deadline());
+        co_await context.market.get<Production>(ProductionId{show.id.bytes()}, context.deadline());
     shows += production.state->dates.size();
   }
   // A date records its whole model with every change.

@@ -4,7 +4,7 @@
 
 #include "actors/market/identity/identity_service.hpp"
 #include "actors/market/shows/show_control.hpp"
-#include "actors/market/venues/venue_service.hpp"
+#include "actors/market/venues/venue_records.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/listing.hpp"
@@ -28,7 +28,7 @@ void begin_hall(JsonWriter& json, const Venue::Hall& hall) {
 
 // GET /api/halls  ->  200 | 401 | 403 | 503
 Reply list_halls(Context& context, const Request&, const UserId& seller) {
-  const auto venue = co_await context.market.venues.get(seller, context.deadline());
+  const auto venue = co_await read_venue(context.call_by({}), seller);
   const auto write = [](JsonWriter& json, const Venue::Hall& hall) {
     begin_hall(json, hall);
     json.end_object();
@@ -38,7 +38,7 @@ Reply list_halls(Context& context, const Request&, const UserId& seller) {
 
 // GET /api/halls/:id  ->  200 | 401 | 403 | 404 | 503
 Reply get_hall(Context& context, const Request&, const UserId& seller, const HallId& id) {
-  const auto venue = co_await context.market.venues.get(seller, context.deadline());
+  const auto venue = co_await read_venue(context.call_by({}), seller);
   const Venue::Hall* hall = venue.hall(id);
   if (!hall) co_return not_found();
   const auto file = co_await context.market.identity.get_file(hall->file, context.deadline());
@@ -100,8 +100,8 @@ Reply put_hall(Context& context, const Request& request, const UserId& seller, c
   if (!upload->error.empty()) co_return error_response(400, code::invalid_seats, upload->error);
   co_await charge_storage(context, request, seller, 1, upload->bytes.size());
   save.hall.seats = upload->seats;
-  const auto saved = co_await attempt(context.market.venues.save_hall(
-      context.call_by(seller), seller, save, std::move(upload->bytes)));
+  const auto saved =
+      co_await attempt(save_hall(context.call_by(seller), seller, save, std::move(upload->bytes)));
   if (!saved && is(saved.error(), Rejection::stale_version)) co_return plan_has_changed();
   if (!saved) co_return problem(saved.error());
   co_return co_await get_hall(context, request, seller, id);
@@ -110,7 +110,7 @@ Reply put_hall(Context& context, const Request& request, const UserId& seller, c
 // DELETE /api/halls/:id  ->  204 | 401 | 403 | 404 | 503
 Reply delete_hall(Context& context, const Request&, const UserId& seller, const HallId& id) {
   const Venue::Command remove = Venue::RemoveHall{id};
-  co_await context.market.venues.change(seller, remove, context.ask_options());
+  co_await change_venue(context.call_by({}), seller, remove);
   co_return no_content();
 }
 
@@ -125,7 +125,7 @@ Reply sites_after(Task<Venue::State> step) {
 
 // GET /api/seller/sites  ->  200 | 401 | 403 | 503
 Reply get_sites(Context& context, const Request&, const UserId& seller) {
-  return sites_after(context.market.venues.get(seller, context.deadline()));
+  return sites_after(read_venue(context.call_by({}), seller));
 }
 
 // PUT /api/seller/sites {origins}  ->  200 | 400 | 401 | 403 | 429 | 503
@@ -134,7 +134,7 @@ Reply put_sites(Context& context, const Request& request, const JsonValue& body,
   auto sites = co_await read_sites(body);
   co_await charge_storage(context, request, seller, 1, request.body.size());
   const Venue::Command set = Venue::SetSites{std::move(sites)};
-  co_return co_await sites_after(context.market.venues.change(seller, set, context.ask_options()));
+  co_return co_await sites_after(change_venue(context.call_by({}), seller, set));
 }
 
 }  // namespace

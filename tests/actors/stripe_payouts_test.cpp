@@ -1,7 +1,7 @@
 // Stripe's payouts, balance transactions and onboarding: the requests, and what the replies mean.
 #include <doctest/doctest.h>
 
-#include "actors/market/payments/stripe_balance.hpp"
+#include "actors/market/payments/stripe_objects.hpp"
 #include "tests/actors/stripe_stand_in.hpp"
 
 namespace stripe_payouts_test {

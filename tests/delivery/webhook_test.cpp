@@ -20,7 +20,7 @@
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/webhooks.hpp"
-#include "actors/market/outbound/public_address.hpp"
+#include "actors/market/outbound/https_call.hpp"
 #include "base/hex.hpp"
 #include "tests/support/test_node.hpp"
 

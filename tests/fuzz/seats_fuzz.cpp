@@ -8,7 +8,7 @@
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/seating/plan_changes.hpp"
 #include "actors/market/shows/seating/seat_picker.hpp"
-#include "actors/market/venues/venue_service.hpp"
+#include "actors/market/venues/venue_records.hpp"
 #include "http/front/text.hpp"
 #include "http/shows/imports/json_tree.hpp"
 #include "http/shows/imports/seat_import.hpp"

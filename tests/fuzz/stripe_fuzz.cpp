@@ -2,7 +2,6 @@
 // crashes or passes as signed, and what is accepted has the fields that an order relies on.
 #include <cstdlib>
 
-#include "actors/market/payments/stripe_balance.hpp"
 #include "actors/market/payments/stripe_objects.hpp"
 #include "actors/market/payments/stripe_webhook.hpp"
 #include "tests/fuzz/target.hpp"

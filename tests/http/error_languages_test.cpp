@@ -19,14 +19,14 @@ http::Complaint told_in(const std::string& language, const Refusal& refusal) {
   return response.errors.value().complaints.at(0);
 }
 
-TEST_CASE("a refusal keeps its phrase between nodes, beside its English text") {
+TEST_CASE("a refusal keeps its phrase between nodes") {
   const TimeMs opens = parse_local_time("2037-03-04T19:30", "Europe/Berlin").value();
   const Refusal refusal =
       rejected_as(Rejection::not_on_sale,
                   phrase("The sale opens on {0}", time_phrase(opens, "Europe/Berlin")))
           .error();
-  CHECK(refusal.detail == "The sale opens on " + readable_time(opens, "Europe/Berlin"));
-  CHECK(told_in("en", refusal).message == refusal.detail);
+  CHECK(told_in("en", refusal).message ==
+        "The sale opens on " + readable_time(opens, "Europe/Berlin"));
   CHECK(told_in("de", refusal).message ==
         "Der Verkauf beginnt am Mi., 04. März 2037, 19:30 (Europe/Berlin)");
 }

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string>
 
-#include "actors/runtime/placement/copyset_leaders.hpp"
+#include "actors/runtime/placement/homes.hpp"
 #include "actors/runtime/replication/rounds.hpp"
 #include "consensus/operations.hpp"
 

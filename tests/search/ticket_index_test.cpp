@@ -1,4 +1,6 @@
 // The search index over a journal in memory, compared with a brute-force search.
+#include "actors/market/search/ticket_index.hpp"
+
 #include <doctest/doctest.h>
 
 #include <algorithm>
@@ -10,7 +12,6 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/search/sale_scan.hpp"
-#include "actors/market/search/search_page.hpp"
 #include "actors/market/tickets/listings.hpp"
 #include "actors/runtime/projections/derivation.hpp"
 #include "actors/runtime/shard_map.hpp"

@@ -438,12 +438,13 @@ class FakeMarket final : public IdSource,
   UnavailablePayments payments_;
   testing::TestNode empty_node_;
   Market& real_ = empty_node_.market();
-  Market market_{*this,
+  Market market_{real_.door,
+                 real_.queries,
+                 *this,
                  *this,
                  real_.outbox,
                  *this,
                  *this,
-                 real_.audit,
                  *this,
                  real_.shows,
                  real_.allocation,
@@ -456,15 +457,10 @@ class FakeMarket final : public IdSource,
                  real_.subscriptions,
                  real_.holds,
                  real_.ledger,
-                 real_.organisations,
-                 real_.productions,
-                 real_.vouchers,
-                 real_.invoices,
                  real_.audience,
                  real_.identity,
                  real_.leaders,
                  real_.mail_limits,
-                 real_.venues,
                  real_.rules};
 };
 

@@ -40,7 +40,7 @@ TEST_CASE("permission for one header does not open its folder") {
 
 TEST_CASE("a feature of the shop includes only the features below it") {
   CHECK(including("actors/market/sales/a.cpp", "actors/market/tickets/ticket_service.hpp").empty());
-  CHECK(including("actors/market/listings/a.cpp", "actors/market/sales/order_service.hpp").size() ==
+  CHECK(including("actors/market/tickets/a.cpp", "actors/market/sales/order_service.hpp").size() ==
         1);
   CHECK(including("actors/market/core/a.cpp", "actors/market/wiring/node.hpp").size() == 1);
   CHECK(including("actors/market/domain/tickets/a.cpp", "actors/market/domain/sales/order.hpp")

@@ -98,28 +98,20 @@ inline const Layer* layer_of(std::string_view path) {
       {"persistence", {"persistence", "base"}, {}},
       {"consensus", {"consensus", "base"}, {}},
       {"config", {"config", "base"}, {}},
-      // The engine would serve any application; of the shop's part, requests are what comes in,
-      // views what goes out.
+      // The engine would serve any application.
       {"http/front", {"http/front", "base"}, {}},
       // What any application's program needs: the runtime and the engine together, no application.
       {"service",
        {"service", "actors/runtime", "actors/cluster", "http/front", "consensus", "persistence",
         "base"},
        {}},
-      {"http/requests",
-       {"http/requests", "http/front", "service", "actors", "base"},
-       {"actors/runtime"}},
-      {"http/views",
-       {"http/views", "http/requests", "http/front", "service", "actors", "base"},
-       {"actors/runtime"}},
-      // The shop waits with Task alone. The two headers that wait with asio are for other
-      // applications.
-      {"http/routes",
-       {"http/routes", "http/views", "http/requests", "http/front", "service", "actors", "base"},
-       {"actors/runtime", "service/ask.hpp", "http/front/await.hpp"}},
+      // The shop's features. They reach the runtime through the market, and wait with its Task.
+      {"http",
+       {"http", "service", "actors/market", "actors/runtime/tasks", "base"},
+       {"actors/runtime/tasks/door_tasks.hpp", "service/ask.hpp"}},
       {"server",
        {"server", "http", "service", "actors", "persistence", "consensus", "config", "base"},
-       {"service/ask.hpp", "http/front/await.hpp"}},
+       {}},
       {"cli",
        {"cli", "server", "http", "service", "actors", "persistence", "consensus", "config", "base"},
        {}},
@@ -140,6 +132,12 @@ inline const Layer* layer_of(std::string_view path) {
   for (const Layer& layer : layers)
     if (is_below(path, layer.folder)) return &layer;
   return nullptr;
+}
+
+// Forms and views turn text into values and back. They ask the market nothing.
+inline bool is_form_or_view(std::string_view path) {
+  static const std::regex name{R"(http/.*_(views?|forms?|request)\.[ch]pp)"};
+  return std::regex_match(path.begin(), path.end(), name);
 }
 
 struct Include {
@@ -163,6 +161,8 @@ inline Offences wrong_directions(const File& file) {
   if (!file.is_cpp()) return {};
   const Layer* layer = layer_of(file.path);
   if (!layer) return {file.path + ": in no layer: add its folder to tests/tidy/rules.hpp"};
+  static const std::vector<std::string_view> for_routes = {
+      "http/core/context.hpp", "http/core/reply.hpp", "http/core/route.hpp", "http/routes.hpp"};
   const auto is_in = [](const auto& folders, const std::string& name) {
     return std::any_of(folders.begin(), folders.end(),
                        [&](std::string_view folder) { return is_below(name, folder); });
@@ -173,6 +173,8 @@ inline Offences wrong_directions(const File& file) {
         (!is_in(layer->may_include, include.name) || is_in(layer->may_not_include, include.name)))
       offences.push_back(at(file, include.line_index,
                             std::string{layer->folder} + " may not include " + include.name));
+    else if (is_in(for_routes, include.name) && is_form_or_view(file.path))
+      offences.push_back(at(file, include.line_index, "only a route may include " + include.name));
   return offences;
 }
 
@@ -202,10 +204,11 @@ inline Offences libraries_out_of_place(const File& file) {
       {"caf/", {"actors", "examples", "cli", "server", "main.cpp", "tests", "bench"}},
       {"rocksdb/", {"persistence", "tests", "bench"}, true, "persistence/rocksdb/rocksdb_"},
       {"httplib.h", {"cli", "server", "examples/nats", "tests", "bench"}, true},
+      {"isa-l/", {"persistence"}, true},
       {"toml++/", {"config"}, true},
       {"unicode/", {"base", "actors/market/language"}, true},
       {"jwt.h", {"tests"}, true},
-      {"yaml-cpp/", {"http/views"}, true},
+      {"yaml-cpp/", {"http/docs"}, true},
       {"nlohmann/json.hpp",
        {"http", "actors/market/payments", "actors/market/language", "examples", "cli", "server",
         "tests", "bench"}},
@@ -261,7 +264,7 @@ inline Offences cores_out_of_place(const File& file) {
 
 // Consensus knows no actor, no disk and no network: the standard library, and how to load a core.
 inline Offences libraries_in_consensus(const File& file) {
-  static const std::set<std::string> others = {"dlfcn.h", "sys/prctl.h", "tl/expected.hpp"};
+  static const std::set<std::string> others = {"dlfcn.h", "sys/prctl.h"};
   if (!file.is_cpp() || !is_below(file.path, "consensus")) return {};
   Offences offences;
   for (const Include& include : includes_of(file))
@@ -273,32 +276,13 @@ inline Offences libraries_in_consensus(const File& file) {
 
 // The domain reads no clock, draws no number, does no I/O and starts no thread.
 inline Offences impure_domain(const File& file) {
-  static const std::set<std::string> pure = {"algorithm",
-                                             "array",
-                                             "charconv",
-                                             "compare",
-                                             "concepts",
-                                             "cstddef",
-                                             "cstdint",
-                                             "cmath",
-                                             "iterator",
-                                             "functional",
-                                             "initializer_list",
-                                             "limits",
-                                             "map",
-                                             "memory",
-                                             "numeric",
-                                             "optional",
-                                             "set",
-                                             "span",
-                                             "string",
-                                             "string_view",
-                                             "tl/expected.hpp",
-                                             "tuple",
-                                             "type_traits",
-                                             "utility",
-                                             "variant",
-                                             "vector"};
+  static const std::set<std::string> pure = {
+      "algorithm",        "array",   "charconv", "compare",     "concepts",
+      "cstddef",          "cstdint", "cmath",    "iterator",    "functional",
+      "initializer_list", "limits",  "map",      "memory",      "numeric",
+      "optional",         "set",     "span",     "string",      "string_view",
+      "expected",         "format",  "tuple",    "type_traits", "utility",
+      "variant",          "vector"};
   const bool is_pure = is_below(file.path, "actors/market/domain") ||
                        is_below(file.path, "actors/runtime/model") ||
                        is_below(file.path, "examples/blog/model");
@@ -380,6 +364,24 @@ inline Offences unchecked_output(const File& file) {
   for (std::size_t i = 0; i < lines.size(); ++i)
     if (std::regex_search(lines[i].substr(0, lines[i].find("//")), prints))
       offences.push_back(at(file, i, "standard output only through service/process/output.hpp"));
+  return offences;
+}
+
+// A cluster rolls from the previous release only, so every node reads all that `oldest` has.
+inline Offences outdated_gates(const File& file, int oldest) {
+  static const std::regex gate{
+      R"((?:uint16_t (?:since|(?:link_)?version_of_\w+) = |AddedField<[^;]*, |)"
+      R"((?:cluster_version|writable_version\(\)) *[<>]=? *)([1-9]\d*)\b)"};
+  if (!file.is_cpp() || is_below(file.path, "tests")) return {};
+  Offences offences;
+  const auto lines = file.lines();
+  for (std::size_t i = 0; i < lines.size(); ++i)
+    if (std::smatch match; (lines[i].contains("since") || lines[i].contains("version") ||
+                            lines[i].contains("AddedField")) &&
+                           std::regex_search(lines[i], match, gate) &&
+                           std::stoi(match[1]) <= oldest)
+      offences.push_back(
+          at(file, i, "every node has version " + match[1].str() + ": delete this gate"));
   return offences;
 }
 

@@ -65,15 +65,28 @@ TEST_CASE("what both applications' programs need knows neither") {
     CHECK(directions(path, "service/ask.hpp").size() == 1);
 }
 
-TEST_CASE("the shop waits with tasks, and only other code with asio's awaitables") {
-  for (const std::string header : {"service/ask.hpp", "http/front/await.hpp"}) {
+TEST_CASE("the shop's routes reach the runtime only through the market") {
+  for (const std::string header : {"service/ask.hpp", "actors/runtime/tasks/door_tasks.hpp"}) {
     CAPTURE(header);
-    for (const std::string path :
-         {"actors/market/sales/checkout.cpp", "http/accounts/users.cpp", "server/serve.cpp"})
-      CHECK(directions(path, header).size() == 1);
-    for (const std::string path : {"examples/blog/main.cpp", "service/cluster/cluster_routes.cpp"})
-      CHECK(directions(path, header).empty());
+    CHECK(directions("http/accounts/users.cpp", header).size() == 1);
+    CHECK(directions("examples/blog/main.cpp", header).empty());
   }
+  CHECK(directions("http/accounts/users.cpp", "actors/runtime/tasks/task.hpp").empty());
+}
+
+TEST_CASE("a gate may name only a version that is newer than the previous release") {
+  for (const std::string form :
+       {"static constexpr std::uint16_t since = #;", "AddedField<std::map<int, int>, #> a = {};",
+        "inline constexpr std::uint16_t link_version_of_views = #;",
+        "constexpr std::uint16_t version_of_release_0_5 = #;", "if (cluster_version >= #) send();",
+        "return writable_version() < #;"})
+    for (const int version : {9, 14, 15}) {
+      const std::string line = std::regex_replace(form, std::regex{"#"}, std::to_string(version));
+      CAPTURE(line);
+      CHECK(outdated_gates({"actors/a.hpp", line + "\n"}, 14).size() == (version <= 14 ? 1 : 0));
+    }
+  CHECK(outdated_gates({"actors/a.hpp", "AddedField<bool> a;\nstd::uint16_t since = 0;\n"}, 14)
+            .empty());
 }
 
 TEST_CASE("a listing in a document is a piece of a file") {
@@ -113,8 +126,8 @@ TEST_CASE("an include against the arrows is named with its line") {
   CHECK_FALSE(directions("http/core/auth.cpp", "tests/support/fake_market.hpp").empty());
   CHECK_FALSE(directions("http/front/front.cpp", "actors/market/market.hpp").empty());
   CHECK_FALSE(directions("http/front/front.cpp", "http/routes.hpp").empty());
-  CHECK_FALSE(directions("http/core/auth.cpp", "http/core/problem.hpp").empty());
-  CHECK_FALSE(directions("http/core/problem.cpp", "http/routes.hpp").empty());
+  CHECK_FALSE(directions("http/shows/show_form.cpp", "http/core/context.hpp").empty());
+  CHECK_FALSE(directions("http/shows/show_view.cpp", "http/routes.hpp").empty());
   CHECK_FALSE(directions("actors/domain_two/x.cpp", "http/front/message.hpp").empty());
   CHECK_FALSE(directions("elsewhere/x.cpp", "http/front/message.hpp").empty());
 }

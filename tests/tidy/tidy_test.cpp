@@ -55,6 +55,15 @@ TEST_CASE("no route compiles CAF") {
   for (const std::string& chain : reaching(repository(), {"http"}, "caf/")) FAIL_CHECK(chain);
 }
 
+TEST_CASE("no gate names a version that the previous release has") {
+  const auto greeting =
+      std::ranges::find(repository(), "actors/cluster/membership/greeting.hpp", &File::path);
+  REQUIRE(greeting != repository().end());
+  std::smatch oldest;
+  REQUIRE(std::regex_search(greeting->content, oldest, std::regex{R"(link_version_min = (\d+);)"}));
+  check_all([&](const File& file) { return outdated_gates(file, std::stoi(oldest[1])); });
+}
+
 TEST_CASE("all includes start at the root") {
   check_all(
       [paths = all_paths()](const File& file) { return includes_not_from_the_root(file, paths); });

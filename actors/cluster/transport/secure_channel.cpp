@@ -9,6 +9,7 @@
 
 #include <algorithm>
 
+#include "base/byte_order_mark.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {
@@ -75,7 +76,7 @@ int find_key(SSL* tls, const unsigned char* name, std::size_t name_size, SSL_SES
 }  // namespace
 
 ChannelKey::ChannelKey(std::string_view secret)
-    : key_(derive(secret)), context_(SSL_CTX_new(TLS_method())) {
+    : key_(derive(without_bom(secret))), context_(SSL_CTX_new(TLS_method())) {
   INVARIANT(context_ != nullptr && SSL_CTX_set_min_proto_version(context_, TLS1_3_VERSION) == 1 &&
             SSL_CTX_set_ciphersuites(context_, cipher) == 1);
   SSL_CTX_set_session_cache_mode(context_, SSL_SESS_CACHE_OFF);

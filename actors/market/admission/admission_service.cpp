@@ -246,12 +246,6 @@ Answered<Pass> holders_pass(const TicketId& id, Ticket::State ticket,
   return pass;
 }
 
-std::unique_ptr<AdmissionService> make_admission_service(Market& market, RemoteQueries& queries,
-                                                         const ListReaders& readers,
-                                                         KeyRing& keys) {
-  return std::make_unique<AdmissionService>(market, queries, readers, keys);
-}
-
 template struct Compiled<DoorStaff>;
 
 }  // namespace usher

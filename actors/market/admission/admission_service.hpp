@@ -2,7 +2,6 @@
 #pragma once
 
 #include <chrono>
-#include <memory>
 #include <mutex>
 #include <string>
 #include <vector>
@@ -109,10 +108,5 @@ class AdmissionService {
 // code.
 [[nodiscard]] Answered<Pass> holders_pass(const TicketId& id, Ticket::State ticket,
                                           const TicketKeys::State& keys);
-
-[[nodiscard]] std::unique_ptr<AdmissionService> make_admission_service(Market& market,
-                                                                       RemoteQueries& queries,
-                                                                       const ListReaders& readers,
-                                                                       KeyRing& keys);
 
 }  // namespace usher

@@ -6,7 +6,9 @@
 
 #include "actors/market/domain/sales/order.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/market/market.hpp"
 #include "actors/market/shows/show_summary.hpp"
+#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
 
@@ -38,5 +40,11 @@ struct HolderDetails {
 };
 // Of a sold ticket of a show. The caller has checked that the staff may scan it.
 Task<HolderDetails> holder_details(Invocation call, TicketId id, Ticket::State ticket);
+
+// Takes back a scan that was a mistake.
+// If the ticket's resale was refunded while it counted as used, it now goes back to the reseller.
+// After a failure, a repeat finishes that.
+Task<Seen<Ticket>> undo_admission(Invocation call, TicketId id, Ticket::UndoCheckIn undo,
+                                  std::optional<Version> if_version = {});
 
 }  // namespace usher

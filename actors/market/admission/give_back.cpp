@@ -1,8 +1,7 @@
-#include "actors/market/admission/give_back.hpp"
-
 #include <algorithm>
 
 #include "actors/market/admission/admission_service.hpp"
+#include "actors/market/admission/resale.hpp"
 #include "actors/market/ledger/books.hpp"
 #include "actors/market/sales/order_service.hpp"
 

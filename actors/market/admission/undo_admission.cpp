@@ -1,5 +1,4 @@
-#include "actors/market/admission/undo_admission.hpp"
-
+#include "actors/market/admission/entry.hpp"
 #include "actors/market/sales/clearing.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/tickets/ticket_service.hpp"

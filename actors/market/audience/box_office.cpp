@@ -1,9 +1,8 @@
-#include "actors/market/audience/box_office.hpp"
-
 #include <set>
 #include <utility>
 
 #include "actors/market/audience/order_search.hpp"
+#include "actors/market/audience/reservations.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"

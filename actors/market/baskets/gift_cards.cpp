@@ -10,12 +10,12 @@
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/payment_service.hpp"
-#include "actors/market/venues/venue_service.hpp"
+#include "actors/market/venues/venue_records.hpp"
 
 namespace usher {
 
 Task<OrderRow> order_gift_card(Invocation call, GiftCardOrder wanted) {
-  const auto venue = co_await call.market.venues.get(wanted.seller, call.deadline());
+  const auto venue = co_await read_venue(call, wanted.seller);
   const auto status = co_await status_of_seller(call, wanted.seller);
   if (!venue.sells_gift_cards || status != SellerStatus::active ||
       call.market.payments.payout_rules().pays_out)

@@ -11,7 +11,7 @@
 #include "actors/market/sales/parts.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
 #include "actors/market/shows/show_service.hpp"
-#include "actors/market/venues/venue_service.hpp"
+#include "actors/market/venues/venue_records.hpp"
 
 namespace usher {
 namespace renewals {
@@ -109,7 +109,7 @@ Task<bool> renew(Invocation call, std::shared_ptr<const NewSeason> next, Order::
 Task<std::shared_ptr<const NewSeason>> open_renewals(Invocation call, SeasonDates dates,
                                                      TimeMs pay_by) {
   const Venue::Command open = Venue::OpenRenewals{dates.season.id};
-  const auto venue = co_await call.market.venues.change(dates.seller, open, call.ask_options());
+  const auto venue = co_await change_venue(call, dates.seller, open);
   dates.season.renewals_opened_at = venue.season(dates.season.id)->renewals_opened_at;
   const auto bytes = co_await call.market.shows.plan_bytes(dates.season.shows.front(),
                                                            dates.shows.front().state->plan);

@@ -18,7 +18,7 @@
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
 #include "actors/market/shows/show_service.hpp"
-#include "actors/market/venues/venue_service.hpp"
+#include "actors/market/venues/venue_records.hpp"
 #include "actors/runtime/tasks/task_group.hpp"
 
 namespace usher {
@@ -229,7 +229,7 @@ Task<Season> save_season(Invocation call, UserId seller, Season season) {
   for (const Seen<Show>& show : *shows)
     co_await seasons::check_night(*show.state, *shows->front().state, season);
   const Venue::Command save = Venue::SaveSeason{season};
-  auto saved = co_await attempt(call.market.venues.change(seller, save, call.ask_options()));
+  auto saved = co_await attempt(change_venue(call, seller, save));
   if (!saved && is(saved.error(), Rejection::invalid_show))
     co_return seasons::invalid(message_of(saved.error()), "name");
   if (!saved) co_return std::unexpected{saved.error()};
@@ -237,7 +237,7 @@ Task<Season> save_season(Invocation call, UserId seller, Season season) {
 }
 
 Task<SeasonDates> read_season(Invocation call, UserId seller, SeasonId id) {
-  const auto venue = co_await call.market.venues.get(seller, call.deadline());
+  const auto venue = co_await read_venue(call, seller);
   const Season* season = venue.season(id);
   if (!season) co_return rejected_as(Rejection::not_found);
   if (!season->is_on_sale) {

@@ -18,7 +18,7 @@ namespace {
 constexpr std::size_t checks_at_once = 200;
 
 Task<Seen<Voucher>> tell(const Invocation& call, const VoucherId& id, Voucher::Command command) {
-  return call.market.vouchers.ask(id, std::move(command), call.ask_options());
+  return call.market.ask<Voucher>(id, std::move(command), call.ask_options());
 }
 
 VoucherId sibling_of(const VoucherId& first, const Voucher::Scope& scope) {
@@ -61,7 +61,7 @@ Task<FoundCode> find_code(Invocation call, ShowId show, std::string text) {
   if (!seen.state->was_published || seen.state->is_taken_down)
     co_return rejected_as(Rejection::not_found);
   const VoucherId id = voucher_named(seen.state->seller, text);
-  const auto found = co_await attempt(call.market.vouchers.get(id, call.deadline()));
+  const auto found = co_await attempt(read_voucher(call, id));
   if (!found && !is(found.error(), Rejection::not_found)) co_return std::unexpected{found.error()};
   if (!found) co_return rejected_as(Rejection::unknown_code);
   std::vector<Voucher::Scope> scopes(1, show);
@@ -72,7 +72,7 @@ Task<FoundCode> find_code(Invocation call, ShowId show, std::string text) {
     FoundCode code{id, found->state, seen.state};
     if (found->state->has_sibling(scope)) {
       code.id = code_uses::sibling_of(id, scope);
-      const auto sibling = co_await attempt(call.market.vouchers.get(code.id, call.deadline()));
+      const auto sibling = co_await attempt(read_voucher(call, code.id));
       if (!sibling && is(sibling.error(), Rejection::not_found)) continue;
       if (!sibling) co_return std::unexpected{sibling.error()};
       code.voucher = sibling->state;

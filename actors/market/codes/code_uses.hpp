@@ -5,7 +5,7 @@
 #include <string>
 #include <variant>
 
-#include "actors/market/codes/voucher_service.hpp"
+#include "actors/market/codes/vouchers.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
 #include "actors/runtime/tasks/task.hpp"

@@ -1,8 +1,6 @@
 // Stream names and slots are stored: never change them.
 #include "actors/market/core/codec.hpp"
 
-#include <algorithm>
-
 #include "actors/market/domain/accounts/account.hpp"
 #include "actors/market/domain/events/service_token.hpp"
 #include "actors/market/domain/events/subscription.hpp"
@@ -11,21 +9,9 @@
 
 namespace usher {
 
-static constexpr std::uint16_t version_of_cluster_scope = 10;
-static constexpr std::uint16_t version_of_release_0_3 = 12;
-static constexpr std::uint16_t version_of_release_0_5 = 14;
 static constexpr std::uint16_t version_of_release_0_6 = 15;
 
-bool all_nodes_read_payment_terms() { return cluster_version >= version_of_release_0_3; }
-bool all_nodes_read_shows() { return cluster_version >= version_of_release_0_3; }
-bool all_nodes_read_customer_records() { return cluster_version >= version_of_release_0_3; }
-bool all_nodes_read_release_0_4() { return writable_version() >= version_of_release_0_4; }
-bool all_nodes_read_release_0_5() { return writable_version() >= version_of_release_0_5; }
 bool all_nodes_read_release_0_6() { return writable_version() >= version_of_release_0_6; }
-bool all_nodes_read_scopes(const std::vector<Scope>& scopes) {
-  return cluster_version >= version_of_cluster_scope ||
-         !std::ranges::contains(scopes, Scope::cluster);
-}
 
 std::string stream_of(const AccountKey& key) { return stream_kind<Account> + key.text; }
 // A user id has the slot of the address that signed up.

@@ -6,7 +6,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "actors/market/core/numbers.hpp"
 #include "actors/runtime/codec/codec.hpp"
@@ -69,27 +68,16 @@ std::expected<typename A::Command, CodecError> decode_command(std::string_view b
   return decode_with(CommandCodec<A>{}, bytes);
 }
 
-// ---- rolling upgrades: until one of these holds, no command that needs it may be sent
+// ---- rolling upgrades
 
-// The command itself, if it declares `since`, and every AddedField that it sets.
+// The command itself, if it declares `since`, and every AddedField that it sets. The Door checks
+// it.
 template <class Command, class A = ShopStreams::OwnerOfCommand<Command>>
 [[nodiscard]] bool all_nodes_read(const Command& command) {
   return all_nodes_read_with(CommandCodec<A>{}, command);
 }
-// Payment terms, intents, refunds of sales and sellers.
-[[nodiscard]] bool all_nodes_read_payment_terms();
-[[nodiscard]] bool all_nodes_read_shows();
-// Mail, audit entries, waiting rooms and Account::Update.
-[[nodiscard]] bool all_nodes_read_customer_records();
-inline constexpr std::uint16_t version_of_release_0_4 = 13;
-// The records, kinds of mail and queries of version 13.
-[[nodiscard]] bool all_nodes_read_release_0_4();
-// The records and requests of version 14.
-[[nodiscard]] bool all_nodes_read_release_0_5();
-// The records and requests of version 15.
+// For code that must go on in another way while a node of the previous release runs.
 [[nodiscard]] bool all_nodes_read_release_0_6();
-enum class Scope : std::uint8_t;
-[[nodiscard]] bool all_nodes_read_scopes(const std::vector<Scope>& scopes);
 
 // ---- stream names (the aggregate's letter, then the key) and the slots that select a shard
 

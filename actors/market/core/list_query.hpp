@@ -8,6 +8,7 @@
 
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
+#include "actors/market/market.hpp"
 #include "actors/runtime/codec/members.hpp"
 #include "actors/runtime/projections/history.hpp"
 #include "actors/runtime/projections/view_page.hpp"
@@ -89,6 +90,15 @@ Task<Page<typename Query::Item>> read_list(RemoteQueries& queries, const Context
                               only = std::move(only)](Callback<Rows> done) mutable {
     run_list(queries, context, std::move(query), std::move(done), std::move(only));
   });
+}
+
+template <class Query>
+void CompiledList<Query>::define(RemoteQueries& queries) {
+  define_list<Query>(queries, queries.runtime());
+}
+template <class Query>
+Task<Page<typename Query::Item>> CompiledList<Query>::read(RemoteQueries& queries, Query&& query) {
+  return read_list(queries, queries.runtime(), std::move(query));
 }
 
 template <class R>

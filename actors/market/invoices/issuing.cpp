@@ -1,12 +1,10 @@
-#include "actors/market/invoices/issuing.hpp"
-
 #include <map>
 #include <utility>
 
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/domain/sales/billing.hpp"
-#include "actors/market/invoices/invoice_service.hpp"
+#include "actors/market/invoices/invoicers.hpp"
 #include "actors/market/invoices/seller_zone.hpp"
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/show_summary.hpp"
@@ -24,8 +22,11 @@ constexpr int batches_per_turn = 50;
 
 // An order that a restore has lost takes no copy.
 Task<> hand_over(Invocation call, Document document) {
+  const OrderId order = document.order;
+  Order::NoteDocument note{std::move(document)};
+  note.may_reissue = true;
   const auto noted =
-      co_await attempt(call.market.invoices.note(std::move(document), call.ask_options()));
+      co_await attempt(call.market.ask<Order>(order, std::move(note), call.ask_options()));
   if (!noted && !is(noted.error(), Rejection::not_found)) co_return std::unexpected{noted.error()};
   co_return {};
 }
@@ -37,7 +38,7 @@ Task<Seen<Invoicer>> finish_batch(Invocation call, UserId seller, Seen<Invoicer>
   co_await usher::all_of(std::move(copies));
   const Invoicer::Command finish = Invoicer::FinishBatch{};
   const AskOptions options{call.deadline(), invoicer.version};
-  co_return co_await call.market.invoices.ask(seller, finish, options);
+  co_return co_await call.market.ask<Invoicer>(invoicer_of(seller), finish, options);
 }
 
 std::string supply_text(const Occasion& show, const SeasonNight* season) {
@@ -47,7 +48,7 @@ std::string supply_text(const Occasion& show, const SeasonNight* season) {
 
 Task<std::vector<Document>> drafts_for(Invocation call, UserId seller) {
   const PageRequest first{orders_max, {}, "invoices"};
-  const auto page = co_await call.market.invoices.orders_to_bill(seller, first);
+  const auto page = co_await call.market.list(OrdersToBill{seller, first});
   std::vector<ShowId> shows;
   shows.reserve(page.rows.size());
   for (const OrderRow& row : page.rows) shows.push_back(row.state.show.value().id);
@@ -67,8 +68,8 @@ Task<std::vector<Document>> drafts_for(Invocation call, UserId seller) {
 
 // The orders are read after the invoicer, whose version the next batch must meet (I2).
 Task<std::size_t> issue_for(Invocation call, UserId seller, std::uint64_t history) {
-  InvoiceService& invoices = call.market.invoices;
-  auto invoicer = co_await invoices.get(seller, call.deadline());
+  const InvoicerId id = invoicer_of(seller);
+  auto invoicer = co_await call.market.get<Invoicer>(id, call.deadline());
   std::size_t issued = 0;
   for (int batches = 0;; ++batches) {
     invoicer = co_await finish_batch(call, seller, invoicer);
@@ -80,7 +81,7 @@ Task<std::size_t> issue_for(Invocation call, UserId seller, std::uint64_t histor
     issued += drafts.size();
     const Invoicer::Command issue = Invoicer::Issue{history, std::move(drafts)};
     const AskOptions options{call.deadline(), invoicer.version};
-    invoicer = co_await invoices.ask(seller, issue, options);
+    invoicer = co_await call.market.ask<Invoicer>(id, issue, options);
   }
 }
 
@@ -92,7 +93,7 @@ Task<std::size_t> issue_documents(Invocation call, std::uint64_t history) {
   PageRequest next{1, {}, "invoices"};
   Answered<std::size_t> outcome = std::size_t{0};
   for (;;) {
-    const auto page = co_await call.market.invoices.orders_to_bill(any_seller, next);
+    const auto page = co_await call.market.list(OrdersToBill{any_seller, next});
     if (page.rows.empty()) co_return outcome;
     const UserId seller = page.rows.front().state.show.value().seller;
     const auto issued = co_await attempt(issuing::issue_for(call, seller, history));

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "actors/market/invoices/invoice_service.hpp"
-#include "actors/market/organisations/organisation_service.hpp"
+#include "actors/market/invoices/invoicers.hpp"
+#include "actors/market/organisations/organisation_records.hpp"
 #include "actors/market/shows/show_service.hpp"
 
 namespace usher {
@@ -17,7 +17,7 @@ Task<std::optional<UserId>> find_main_seller(Invocation call) {
   if (!shows.rows.empty()) co_return main_seller_from(shows.rows, {});
   const std::optional<UserId> any_member;
   all.page.limit = zone_rows_max;
-  const auto organisations = co_await call.market.organisations.list(any_member, all.page);
+  const auto organisations = co_await call.market.list(Organisations{any_member, all.page});
   co_return main_seller_from({}, organisations.rows);
 }
 
@@ -47,7 +47,8 @@ Task<std::optional<std::string>> find_seller_zone(Invocation call, UserId seller
     if (!found) co_return std::optional<std::string>{};
     seller = *found;
   }
-  const auto invoicer = co_await attempt(call.market.invoices.get(seller, call.deadline()));
+  const auto invoicer =
+      co_await attempt(call.market.get<Invoicer>(invoicer_of(seller), call.deadline()));
   if (!invoicer && !is(invoicer.error(), Rejection::not_found))
     co_return std::unexpected{invoicer.error()};
   const Invoicer::State* details = invoicer ? invoicer->state.get() : nullptr;

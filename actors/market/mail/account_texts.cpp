@@ -1,6 +1,5 @@
-#include "actors/market/mail/account_texts.hpp"
-
 #include "actors/market/mail/letter.hpp"
+#include "actors/market/mail/mail_texts.hpp"
 
 namespace usher {
 namespace {

@@ -3,7 +3,6 @@
 #include <format>
 
 #include "actors/market/domain/sales/order_number.hpp"
-#include "actors/market/mail/account_texts.hpp"
 #include "actors/market/mail/basket_mail.hpp"
 #include "actors/market/mail/letter.hpp"
 #include "actors/market/mail/mime.hpp"

@@ -104,4 +104,8 @@ struct MailDetails {
 
 [[nodiscard]] MailText mail_text(const MailRequest& request, const MailDetails& details);
 
+// The texts of mail about an account, an organisation or the shop itself.
+// Only for those kinds. mail_text() takes every kind.
+[[nodiscard]] MailText account_text(const MailRequest& request, const MailDetails& details);
+
 }  // namespace usher

@@ -4,7 +4,7 @@
 
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
-#include "actors/market/organisations/organisation_service.hpp"
+#include "actors/market/organisations/organisation_records.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/order_access.hpp"
 #include "actors/market/sales/order_service.hpp"
@@ -144,7 +144,7 @@ Task<Recipient> recipient_of(Invocation call, MailRequest request, std::optional
   }
   if (!recipients::goes_to_seller(request.kind))
     co_return co_await recipients::user_for(call, std::move(request), order);
-  const auto seller = co_await attempt(call.market.organisations.get(request.to, call.deadline()));
+  const auto seller = co_await attempt(read_organisation(call, request.to));
   if (!seller && !is(seller.error(), Rejection::not_found))
     co_return std::unexpected{seller.error()};
   auto finding = seller && !seller->state->is_personal

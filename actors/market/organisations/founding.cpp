@@ -7,21 +7,12 @@
 
 namespace usher {
 
-Task<Seen<Organisation>> read_organisation(Invocation call, UserId seller) {
-  return call.market.organisations.get(std::move(seller), call.deadline());
-}
-
-Task<Seen<Organisation>> change_organisation(Invocation call, UserId seller,
-                                             Organisation::Command command) {
-  return call.market.organisations.ask(std::move(seller), std::move(command), call.ask_options());
-}
-
 Task<std::vector<OrganisationRow>> organisations_of(Invocation call, UserId user) {
   constexpr std::size_t rows_per_page = 100;
   std::vector<OrganisationRow> all;
   PageRequest wanted{rows_per_page, {}, user.text};
   do {
-    const auto page = co_await call.market.organisations.list(user, wanted);
+    const auto page = co_await call.market.list(Organisations{user, wanted});
     all.insert(all.end(), page.rows.begin(), page.rows.end());
     wanted.after = page.next;
   } while (wanted.after);

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "actors/market/market.hpp"
-#include "actors/market/organisations/organisation_service.hpp"
+#include "actors/market/organisations/organisation_records.hpp"
 #include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
@@ -14,9 +14,6 @@ namespace usher {
 // A user who owns this many cannot found another. Concurrent requests are not counted.
 inline constexpr std::size_t owned_organisations_max = 20;
 
-Task<Seen<Organisation>> read_organisation(Invocation call, UserId seller);
-Task<Seen<Organisation>> change_organisation(Invocation call, UserId seller,
-                                             Organisation::Command command);
 // Every one with a record of which the user is a member, newest first.
 Task<std::vector<OrganisationRow>> organisations_of(Invocation call, UserId user);
 // The caller becomes its owner. It can be repeated. In a venue's shop the caller must also be an

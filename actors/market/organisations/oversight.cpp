@@ -18,7 +18,7 @@ Task<> log_action(Invocation call, MemberAction action, std::string target,
   const AuditId id{claimed.id};
   const AuditEntry::Command record = AuditEntry::Record{
       {AuditAction::by_member, std::move(target), {}, {}, call.market.now(), std::move(action)}};
-  co_await call.market.audit.ask(id, record, call.ask_options());
+  co_await call.market.ask<AuditEntry>(id, record, call.ask_options());
   co_return {};
 }
 

@@ -8,7 +8,6 @@
 #include <memory>
 #include <new>
 
-#include "actors/market/outbound/public_address.hpp"
 #include "base/hex.hpp"
 
 namespace usher {

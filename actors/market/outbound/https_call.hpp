@@ -3,6 +3,8 @@
 // is silent. Blocks; any thread.
 #pragma once
 
+#include <sys/socket.h>
+
 #include <cstddef>
 #include <cstdint>
 #include <expected>
@@ -71,5 +73,10 @@ struct NoAnswer {
 
 // As it stands in a form or a query.
 [[nodiscard]] std::string url_encoded(const Form& form);
+
+// Which addresses a stranger's URL may lead to.
+// A place in the internet: not this machine, its networks or their services, whatever way of
+// writing an address hides them (mapped, NAT64, 6to4).
+[[nodiscard]] bool is_public(const sockaddr& address);
 
 }  // namespace usher

@@ -1,11 +1,11 @@
-#include "actors/market/outbound/public_address.hpp"
-
 #include <netinet/in.h>
 
 #include <algorithm>
 #include <array>
 #include <cstdint>
 #include <cstring>
+
+#include "actors/market/outbound/https_call.hpp"
 
 namespace usher {
 namespace {

@@ -11,7 +11,6 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
-#include "actors/market/payments/checked_call.hpp"
 #include "actors/runtime/failures.hpp"
 #include "actors/runtime/outbox.hpp"
 #include "actors/runtime/scheduling/worker_pool.hpp"

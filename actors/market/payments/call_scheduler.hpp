@@ -17,6 +17,7 @@
 
 #include "actors/market/core/options.hpp"
 #include "actors/market/payments/gateway_pacer.hpp"
+#include "actors/market/payments/payment_gateway.hpp"
 #include "actors/runtime/answers.hpp"
 #include "base/trace.hpp"
 
@@ -49,6 +50,13 @@ caf::actor spawn_call_scheduler(caf::actor_system& system, const Runtime& runtim
                                 const MarketOptions& options, MarketGauges& gauges,
                                 PaymentGateway& gateway, GatewayPacer& pacer,
                                 AddAddresses add_addresses);
+
+// Makes one gateway call and checks the reply before an order may see it.
+// Blocks. A report about another intent or amount becomes an Anomaly. A payment made in another
+// mode never reaches the gateway. Failures are counted and logged; `log` may be empty.
+[[nodiscard]] GatewayReply checked_call(PaymentGateway& gateway, const Order::GatewayCall& call,
+                                        MarketGauges& gauges,
+                                        const std::function<void(const std::string&)>& log);
 
 }  // namespace usher
 

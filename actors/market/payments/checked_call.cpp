@@ -1,9 +1,8 @@
-#include "actors/market/payments/checked_call.hpp"
-
 #include <format>
 #include <optional>
 
 #include "actors/market/domain/sales/decline.hpp"
+#include "actors/market/payments/call_scheduler.hpp"
 
 namespace usher {
 namespace {

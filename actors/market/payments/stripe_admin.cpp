@@ -1,5 +1,3 @@
-#include "actors/market/payments/stripe_admin.hpp"
-
 #include <openssl/sha.h>
 
 #include <algorithm>
@@ -7,7 +5,7 @@
 #include <cmath>
 
 #include "actors/market/payments/stripe_amounts.hpp"
-#include "actors/market/payments/stripe_balance.hpp"
+#include "actors/market/payments/stripe_client.hpp"
 #include "actors/market/payments/stripe_exchange.hpp"
 #include "actors/market/payments/stripe_metadata.hpp"
 #include "actors/market/payments/stripe_objects.hpp"

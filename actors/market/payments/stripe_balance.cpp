@@ -1,11 +1,10 @@
-#include "actors/market/payments/stripe_balance.hpp"
-
 #include <algorithm>
 #include <cstdlib>
 #include <initializer_list>
 
 #include "actors/market/domain/ledger/treasury.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
+#include "actors/market/payments/stripe_objects.hpp"
 
 namespace usher::stripe {
 namespace {

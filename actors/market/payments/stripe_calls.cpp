@@ -1,11 +1,10 @@
-#include "actors/market/payments/stripe_calls.hpp"
-
 #include <algorithm>
 #include <format>
 #include <utility>
 
 #include "actors/market/domain/sales/decline.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
+#include "actors/market/payments/stripe_client.hpp"
 #include "actors/market/payments/stripe_exchange.hpp"
 #include "actors/market/payments/stripe_metadata.hpp"
 #include "actors/market/payments/stripe_objects.hpp"

@@ -3,10 +3,12 @@
 
 #include <atomic>
 #include <chrono>
+#include <memory>
 #include <string>
 #include <string_view>
 
 #include "actors/market/outbound/https_call.hpp"
+#include "actors/market/payments/gateway_admin.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 
 namespace usher::stripe {
@@ -39,5 +41,12 @@ class Client {
   HttpsConnections connections_;
   std::atomic<std::chrono::steady_clock::time_point> rests_until_{};  // by a Retry-After
 };
+
+// GatewayAdmin for Stripe: Connect accounts (API v2), payouts and lists.
+// `client` outlives the result.
+[[nodiscard]] std::unique_ptr<GatewayAdmin> make_admin(Client& client);
+
+// PaymentGateway::perform for Stripe: PaymentIntents, refunds, disputes and transfer reversals.
+[[nodiscard]] GatewayReply perform_call(Client& client, const Order::GatewayCall& request);
 
 }  // namespace usher::stripe

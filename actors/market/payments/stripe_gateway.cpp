@@ -2,9 +2,7 @@
 #include <utility>
 
 #include "actors/market/payments/payment_gateway.hpp"
-#include "actors/market/payments/stripe_admin.hpp"
 #include "actors/market/payments/stripe_amounts.hpp"
-#include "actors/market/payments/stripe_calls.hpp"
 #include "actors/market/payments/stripe_charges.hpp"
 #include "actors/market/payments/stripe_client.hpp"
 

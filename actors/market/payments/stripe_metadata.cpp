@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "actors/market/payments/stripe_objects.hpp"
+#include "base/utf8.hpp"
 
 namespace usher::stripe {
 namespace {
@@ -69,10 +70,7 @@ std::optional<ResaleOrigin> read_resale(const Json& object) {
 
 std::string metadata_value(const std::string& text) {
   constexpr std::size_t value_bytes_max = 500;
-  if (text.size() <= value_bytes_max) return text;
-  std::size_t end = value_bytes_max;
-  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0) == 0x80) --end;  // UTF-8
-  return text.substr(0, end);
+  return std::string{utf8_prefix(text, value_bytes_max)};
 }
 
 void add_origin(Form& form, const Order::GatewayCall& call) {

@@ -29,4 +29,9 @@ using Parsed = std::expected<T, Anomaly>;
 // Checks that `list` has the array `data`, and gives the next cursor: empty on the last page.
 [[nodiscard]] Parsed<std::string> next_cursor(const Json& list, const std::string& previous);
 
+// Reads Stripe's balance transactions. Pure.
+// `object` has its source expanded.
+[[nodiscard]] Parsed<BalanceChange> parse_balance_change(const Json& object,
+                                                         const Currency& currency);
+
 }  // namespace usher::stripe

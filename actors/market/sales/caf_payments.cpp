@@ -15,7 +15,6 @@
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/restore_wait.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
-#include "actors/market/payments/checked_call.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
 #include "actors/market/sales/caf_orders.hpp"
 #include "actors/market/sales/clearing.hpp"

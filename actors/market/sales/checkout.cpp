@@ -5,7 +5,7 @@
 #include "actors/market/core/making.hpp"
 #include "actors/market/domain/shows/show_ids.hpp"
 #include "actors/market/identity/identity_service.hpp"
-#include "actors/market/invoices/invoice_service.hpp"
+#include "actors/market/invoices/invoicers.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
@@ -72,7 +72,8 @@ Task<> complete_additions(Invocation call, OrderRequest& wanted) {
   auto& later = wanted.additions.pay_later;
   if (!later) co_return {};
   const auto show = co_await show_summary(call, wanted.show_id());
-  const auto invoicer = co_await attempt(call.market.invoices.get(show.seller, call.deadline()));
+  const auto invoicer =
+      co_await attempt(call.market.get<Invoicer>(invoicer_of(show.seller), call.deadline()));
   if (!invoicer && !is(invoicer.error(), Rejection::not_found))
     co_return std::unexpected{invoicer.error()};
   // A transfer would name only one night of a season.

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "actors/market/search/sale_scan.hpp"
-#include "actors/market/search/search_page.hpp"
+#include "actors/market/search/ticket_index.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/scheduling/fair_line.hpp"
 #include "actors/runtime/scheduling/worker_pool.hpp"

@@ -1,9 +1,8 @@
-#include "actors/market/search/search_page.hpp"
-
 #include <algorithm>
 #include <utility>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/search/ticket_index.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/shard_map.hpp"
 #include "base/hex.hpp"

@@ -14,7 +14,9 @@
 #include <string>
 #include <vector>
 
+#include "actors/market/core/answers.hpp"
 #include "actors/market/domain/tickets/ticket.hpp"
+#include "actors/market/search/ticket_search.hpp"
 #include "actors/market/search/title_index.hpp"
 #include "actors/runtime/shard_scan.hpp"
 #include "persistence/journal.hpp"
@@ -89,5 +91,12 @@ class TicketIndex {
   std::uint64_t holdings_ = 0;               // Journal::holdings_version() at the last step
   FeedSeq suspended_until_ = 0;              // after the memory limit was exceeded
 };
+
+// One page of search results. Blocks on the disk: for reader threads.
+// Has the order and cursors of list_tickets_for_sale, and only the last page is short.
+// nullopt: the index could not answer, and the caller has to scan the list.
+[[nodiscard]] std::optional<Page<TicketRow>> search_page(TicketIndex& index,
+                                                         const TicketSearch& request,
+                                                         const ShardScan& scan = {});
 
 }  // namespace usher::search

@@ -1,6 +1,7 @@
 #include "actors/market/shows/calendar.hpp"
 
 #include "actors/market/shows/local_time.hpp"
+#include "base/utf8.hpp"
 
 namespace usher {
 namespace {
@@ -24,10 +25,9 @@ std::string calendar_text(std::string_view text) {
 
 // Folds at 75 bytes, never inside a UTF-8 sequence.
 void add_calendar_line(std::string& out, std::string_view line) {
-  constexpr std::size_t bytes_max = 74, sequence_max = 4;
+  constexpr std::size_t bytes_max = 74;
   while (line.size() > bytes_max) {
-    std::size_t cut = bytes_max;
-    while (cut > bytes_max - sequence_max && (line[cut] & 0xC0) == 0x80) --cut;
+    const std::size_t cut = utf8_prefix(line, bytes_max).size();
     out.append(line.substr(0, cut)).append("\r\n ");
     line.remove_prefix(cut);
   }

@@ -1,7 +1,7 @@
 // The stored form of a saved hall.
 #include <utility>
 
-#include "actors/market/venues/venue_service.hpp"
+#include "actors/market/venues/venue_records.hpp"
 #include "base/bytes.hpp"
 
 namespace usher {

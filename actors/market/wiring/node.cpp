@@ -10,17 +10,18 @@
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/audience/audience_service.hpp"
 #include "actors/market/codes/code_uses.hpp"
+#include "actors/market/codes/vouchers.hpp"
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/leader_calls.hpp"
 #include "actors/market/customers/closing.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
 #include "actors/market/identity/identity_service.hpp"
-#include "actors/market/invoices/invoice_service.hpp"
+#include "actors/market/invoices/invoicers.hpp"
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/mail/recipient.hpp"
-#include "actors/market/organisations/organisation_service.hpp"
+#include "actors/market/organisations/organisation_records.hpp"
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "actors/market/payments/call_scheduler.hpp"
 #include "actors/market/sales/buyer_calls.hpp"
@@ -33,9 +34,9 @@
 #include "actors/market/shows/allocation/show_on_sale.hpp"
 #include "actors/market/shows/allocation/stock_cache.hpp"
 #include "actors/market/shows/productions/dates.hpp"
+#include "actors/market/shows/productions/production_lists.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
-#include "actors/market/venues/venue_service.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/queries/log_tail.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
@@ -69,6 +70,11 @@ class NodeIds final : public IdSource, public RequestKeys {
   Door seeded_;  // only draws ids
 };
 
+template <class... Queries>
+void define_compiled_lists(RemoteQueries& queries) {
+  (CompiledList<Queries>::define(queries), ...);
+}
+
 }  // namespace
 
 struct Node::Impl {
@@ -76,9 +82,7 @@ struct Node::Impl {
       : options(parts.options),
         totals(parts.journal, parts.gateway.mode() != PaymentMode::live, parts.totals_folder),
         pacer(parts.gateway.rates(), static_cast<std::uint8_t>(parts.cluster.self),
-              [this](const std::string& call) {
-                if (all_nodes_read_payment_terms()) tell_others(call);
-              }),
+              [this](const std::string& call) { tell_others(call); }),
         node(system,
              {.clock = parts.clock,
               .journal = parts.journal,
@@ -131,6 +135,8 @@ struct Node::Impl {
         keys(queries, std::move(parts.data_keys)),
         ledger(queries, totals, parts.gateway),
         mail_limits(system, leaders, parts.mail) {
+    define_compiled_lists<OperatorActions, MemberActions, Organisations, ProductionsOf,
+                          ModelPlanPiece, VouchersOf, OrdersToBill, DocumentsIn>(queries);
     define_buyer_calls(leaders);
     define_show_calls(leaders);
     gauges.stocks = &stocks;
@@ -215,7 +221,6 @@ struct Node::Impl {
   MailOutbox outbox{queries};
   const std::unique_ptr<AccountService> accounts = make_account_service(queries);
   CafPasswords password_service;
-  AuditLog audit{queries};
   BuyerLimit reservations;
   const std::unique_ptr<TicketService> tickets =
       make_ticket_service(queries, readers, reservations);
@@ -225,25 +230,38 @@ struct Node::Impl {
   CafOrders orders;
   DeclineLimit declines;
   KeyRing keys;
-  const std::unique_ptr<AdmissionService> admission =
-      make_admission_service(market, queries, readers, keys);
+  AdmissionService admission{market, queries, readers, keys};
   const std::unique_ptr<FeedService> feed = make_feed_service(queries.door());
   SubscriptionDoor subscriptions{queries};
   HoldLimits holds{queries, leaders, reservations};
   LedgerService ledger;
-  OrganisationService organisations{queries};
-  ProductionService productions{queries};
-  VoucherService vouchers{queries};
-  InvoiceService invoices{queries};
   AudienceService audience{queries, totals};
   IdentityService identity{queries.door()};
-  VenueService venues{queries.door()};
   MailLimits mail_limits;
-  Market market{
-      ids,      ids,           outbox,   *accounts, password_service,  audit,       *tickets,
-      shows,    allocation,    rooms,    orders,    orders.payments(), declines,    *admission,
-      *feed,    subscriptions, holds,    ledger,    organisations,     productions, vouchers,
-      invoices, audience,      identity, leaders,   mail_limits,       venues,      options.rules};
+  Market market{queries.door(),
+                queries,
+                ids,
+                ids,
+                outbox,
+                *accounts,
+                password_service,
+                *tickets,
+                shows,
+                allocation,
+                rooms,
+                orders,
+                orders.payments(),
+                declines,
+                admission,
+                *feed,
+                subscriptions,
+                holds,
+                ledger,
+                audience,
+                identity,
+                leaders,
+                mail_limits,
+                options.rules};
 };
 
 Node::Node(caf::actor_system& system, NodeParts parts)

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "actors/market/accounts/account_rewrite.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/ledger/treasury.hpp"
 #include "actors/market/events/delivery/subscription_lists.hpp"
 #include "actors/market/events/subscription_log.hpp"
 #include "actors/market/events/subscription_rows.hpp"
 #include "actors/market/ledger/backup_time.hpp"
+#include "actors/market/migration/account_rewrite.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
 #include "actors/runtime/entities/copied.hpp"
 #include "actors/runtime/projections/offline.hpp"

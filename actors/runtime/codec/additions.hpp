@@ -14,20 +14,27 @@
 
 namespace usher {
 
+// The highest version of an added field in T, at any depth. -1 if it has none.
 template <class T>
-inline constexpr bool has_added_fields = is_added_field<T>;
+inline constexpr int newest_addition = -1;
 template <class... Ts>
-constexpr bool any_has_added_fields(detail::MemberTypes<Ts...>) {
-  return (has_added_fields<Ts> || ...);
+constexpr int newest_addition_among(detail::MemberTypes<Ts...>) {
+  return std::max({-1, newest_addition<Ts>...});
 }
+template <class T, std::uint16_t Since>
+inline constexpr int newest_addition<AddedField<T, Since>> =
+    std::max<int>(Since, newest_addition<T>);
 template <PlainStruct T>
-inline constexpr bool has_added_fields<T> = any_has_added_fields(MemberTypesOf<T>{});
+inline constexpr int newest_addition<T> = newest_addition_among(MemberTypesOf<T>{});
 template <class T>
-inline constexpr bool has_added_fields<std::optional<T>> = has_added_fields<T>;
+inline constexpr int newest_addition<std::optional<T>> = newest_addition<T>;
 template <class T>
-inline constexpr bool has_added_fields<std::vector<T>> = has_added_fields<T>;
+inline constexpr int newest_addition<std::vector<T>> = newest_addition<T>;
 template <class... Ts>
-inline constexpr bool has_added_fields<std::variant<Ts...>> = (has_added_fields<Ts> || ...);
+inline constexpr int newest_addition<std::variant<Ts...>> = std::max({newest_addition<Ts>...});
+
+template <class T>
+inline constexpr bool has_added_fields = newest_addition<T> >= 0;
 
 class AdditionsWriter {
  public:

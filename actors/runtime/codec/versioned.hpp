@@ -98,8 +98,10 @@ std::string writable_additions(const T& value) {
 template <class T>
 bool is_written_whole(const T& value) {
   if (version_adding<T>() != 0 && version_adding<T>() > writable_version()) return false;
-  return !has_added_fields<T> ||
-         writable_additions(value) == AdditionsWriter{version_of_one_alone}.bytes_of(value);
+  if constexpr (newest_addition<T> > 0)
+    if (newest_addition<T> > writable_version())
+      return writable_additions(value) == AdditionsWriter{version_of_one_alone}.bytes_of(value);
+  return true;
 }
 template <class... Ts>
 bool is_written_whole(const std::variant<Ts...>& value) {

@@ -1,7 +1,7 @@
-#include "actors/runtime/placement/copyset_leaders.hpp"
-
 #include <algorithm>
 #include <array>
+
+#include "actors/runtime/placement/homes.hpp"
 
 namespace usher {
 namespace {

@@ -4,7 +4,6 @@
 #include <map>
 #include <utility>
 
-#include "actors/runtime/placement/copyset_leaders.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {

@@ -12,18 +12,12 @@ namespace usher {
 template <class A>
 Task<Seen<A>> ask_aggregate(Door& door, typename A::Key key, typename A::Command command,
                             AskOptions options) {
-  return from_callback<Seen<A>>([&door, key = std::move(key), command = std::move(command),
-                                 options](Callback<Seen<A>> done) mutable {
-    door.ask<A>(std::move(key), std::move(command), options, std::move(done));
-  });
+  return Compiled<A>::ask(door, {std::move(key), std::move(command)}, options);
 }
 
 template <class A>
 Task<Seen<A>> read_aggregate(Door& door, typename A::Key key, TimeMs deadline) {
-  return from_callback<Seen<A>>(
-      [&door, key = std::move(key), deadline](Callback<Seen<A>> done) mutable {
-        door.get<A>(std::move(key), deadline, std::move(done));
-      });
+  return Compiled<A>::get(door, {std::move(key)}, deadline);
 }
 
 // The answer may lack what was committed within the last `lag_ms_max`.

@@ -28,7 +28,8 @@ T result_of(Task<T> task) {
   const auto promise = std::make_shared<std::promise<Answered<T>>>();
   std::move(task).start([promise](Answered<T> answer) { promise->set_value(std::move(answer)); });
   Answered<T> answer = promise->get_future().get();
-  if (!answer) throw std::runtime_error("the shop refused a request: " + answer.error().detail);
+  if (!answer)
+    throw std::runtime_error("the shop refused a request: " + message_of(answer.error()).english());
   return *std::move(answer);
 }
 

@@ -11,7 +11,6 @@
 #include "http/front/end_turn.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/rate_limit.hpp"
-#include "http/front/waits.hpp"
 
 namespace usher::http {
 
@@ -60,7 +59,7 @@ class Turn {
   bool has_ended_ = false;
 };
 thread_local Turn* Turn::newest_ = nullptr;
-// The thread works for this request, but for the time in which that waits (await.hpp).
+// The thread works for this request, but for the time in which that waits (service/reply.hpp).
 struct Work {
   explicit Work(const Trace& trace) { set_current_trace(trace); }
   ~Work() { set_current_trace(no_trace); }
@@ -167,8 +166,6 @@ asio::awaitable<Answer> answer_request(IoThread& thread, Request& request, const
     auto response = co_await std::move(answering);
     if (response.status == 405 && !state.names_methods) response = not_found();
     co_return Answer{std::move(response), match.pattern};
-  } catch (const GivenUp&) {
-    co_return Answer{given_up(), match.pattern};
   } catch (const std::exception& error) {
     log::error("a request failed", {{"method", request.method}, {"why", error.what()}});
   } catch (...) {

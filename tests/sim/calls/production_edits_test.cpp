@@ -24,7 +24,7 @@ struct Pending : ShowCluster {
     const Production::Create create{
         {the_seller, show.details.moved_to(Production::model_start), show.categories},
         dates_at(starts, id.bytes())};
-    created = await(market().productions.ask(id, create, {deadline(), {}})).value();
+    created = await(market().ask<Production>(id, create, {deadline(), {}})).value();
   }
 
   Invocation by_seller() { return {market(), the_seller, step_ms}; }
@@ -34,7 +34,7 @@ struct Pending : ShowCluster {
     return edit_production(by_seller(), id, created, edit);
   }
   std::string title() {
-    return await(market().productions.get(id, deadline())).value().state->show.details.title;
+    return await(market().get<Production>(id, deadline())).value().state->show.details.title;
   }
 
   ProductionId id;

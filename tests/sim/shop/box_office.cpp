@@ -1,11 +1,10 @@
 // Sales and refunds for cash, and moves to other seats.
-#include "actors/market/audience/box_office.hpp"
-
 #include <algorithm>
 #include <limits>
 #include <utility>
 
 #include "actors/market/audience/audience_service.hpp"
+#include "actors/market/audience/reservations.hpp"
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {

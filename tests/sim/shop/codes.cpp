@@ -13,7 +13,7 @@ Task<VoucherRow> add_code(Invocation call, std::string text, Voucher::Terms term
 }
 
 Task<Seen<Voucher>> read_code(Invocation call, std::string text) {
-  return call.market.vouchers.get(voucher_named(call.user(), text), call.deadline());
+  return read_voucher(call, voucher_named(call.user(), text));
 }
 
 }  // namespace

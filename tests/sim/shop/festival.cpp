@@ -1,7 +1,7 @@
 // What the second show has besides tickets: extras, a question, early birds and passes for days.
 #include <algorithm>
 
-#include "actors/market/admission/undo_admission.hpp"
+#include "actors/market/admission/entry.hpp"
 #include "actors/market/audience/contacts.hpp"
 #include "tests/sim/shop/people.hpp"
 #include "tests/sim/shop/theatre/patrons.hpp"

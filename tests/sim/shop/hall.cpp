@@ -13,7 +13,7 @@ namespace {
 // The front row is the best, so buyers race the seller for its seats.
 Task<> draw_front_row(Invocation call, ProductionId id, std::vector<std::string> labels,
                       bool keeps_places) {
-  const auto production = co_await call.market.productions.get(id, call.deadline());
+  const auto production = co_await call.market.get<Production>(id, call.deadline());
   const auto model = model_in(production).state;
   const auto bytes = co_await model_plan_bytes(call, id, model->plan);
   const SeatPlan former = decode_plan(bytes).value();

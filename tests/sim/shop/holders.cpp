@@ -1,6 +1,6 @@
 // The door, and gifts.
+#include "actors/market/admission/entry.hpp"
 #include "actors/market/admission/gifts.hpp"
-#include "actors/market/admission/undo_admission.hpp"
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {

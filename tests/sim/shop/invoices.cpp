@@ -1,8 +1,7 @@
 // Invoices and credit notes add up to what stays with the seller, and their numbers have no gaps.
 #include <limits>
 
-#include "actors/market/invoices/invoice_service.hpp"
-#include "actors/market/invoices/issuing.hpp"
+#include "actors/market/invoices/invoicers.hpp"
 #include "tests/sim/shop/people.hpp"
 
 namespace usher::sim::shop {
@@ -10,14 +9,14 @@ namespace {
 
 constexpr std::size_t number_digits = 6;
 
-Task<Seen<Invoicer>> set_invoice_details(Invocation call) {
+Task<Seen<Invoicer>> enter_invoice_details(Invocation call) {
   const Invoicer::Command set = Invoicer::SetDetails{{{"Theatre", "Bonn"}, "", "", "UTC"}};
-  return call.market.invoices.ask(call.user(), set, call.ask_options());
+  return call.market.ask<Invoicer>(invoicer_of(call.user()), set, call.ask_options());
 }
 
 Task<Page<RatedDocument>> all_documents(Invocation call) {
   const SellerPeriod always{call.user(), 0, std::numeric_limits<TimeMs>::max()};
-  return call.market.invoices.documents_in(always, PageRequest{5'000, {}});
+  return call.market.list(DocumentsIn{always, PageRequest{5'000, {}}});
 }
 
 // A run that fails is not repeated at once, because the next one follows soon.
@@ -84,7 +83,7 @@ Story add_documents(Shop& shop, UserId seller, std::map<OrderId, Billed>& billed
 }
 
 Story enter_invoice_details_of(Shop& shop, UserId seller) {
-  co_await attempt(shop.client.call(seller, set_invoice_details));
+  co_await attempt(shop.client.call(seller, enter_invoice_details));
   co_return Done{};
 }
 

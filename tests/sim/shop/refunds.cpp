@@ -1,7 +1,7 @@
 // What sellers and the operator give back.
 #include <algorithm>
 
-#include "actors/market/admission/give_back.hpp"
+#include "actors/market/admission/resale.hpp"
 #include "actors/market/ledger/books.hpp"
 #include "tests/sim/shop/people.hpp"
 

@@ -13,7 +13,7 @@ constexpr DurationMs far_ahead_ms = DurationMs{100} * 86'400'000;
 constexpr std::uint64_t row_length = 6;
 
 Task<Seen<Production>> read_season(Invocation call, ProductionId id) {
-  return call.market.productions.get(id, call.deadline());
+  return call.market.get<Production>(id, call.deadline());
 }
 
 Task<Page<ShowRow>> shows_of_caller(Invocation call) {
@@ -25,9 +25,8 @@ Task<PictureFiles> read_picture(Invocation call, StoredPicture picture) {
 }
 
 Story change_season(Shop& shop, Production::Command command) {
-  const std::optional<Version> any_version;
   const auto changed = co_await attempt(
-      shop.client.call(shop.people[0].id, change_production, shop.season.id, command, any_version));
+      shop.client.call(shop.people[0].id, change_production, shop.season.id, command));
   shop.expect(changed.has_value(), "season", "a change of the production was rejected");
   if (changed && !Production::reminders(*changed->state).empty())
     shop.count("dates left to the reminder");

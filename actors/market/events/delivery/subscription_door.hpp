@@ -16,6 +16,7 @@
 #include "actors/market/events/delivery/delivery.hpp"
 #include "actors/market/events/delivery/webhook.hpp"
 #include "actors/market/events/feed.hpp"
+#include "actors/market/market.hpp"
 #include "actors/runtime/answers.hpp"
 #include "actors/runtime/tasks/task.hpp"
 
@@ -105,5 +106,10 @@ class SubscriptionDoor {
 
 // Told to no client: the front of every node hears it, to end what the token has opened.
 [[nodiscard]] std::optional<TokenId> revocation_in(const FeedRecord& record);
+
+// A webhook sends events without any request, so it stops with the token that has set it up.
+// `name` is the token's ID as in Subscription::Definition::put_by. A webhook that names no token
+// stops with any token of its service. It can be repeated.
+Task<> revoke_service_token(Invocation call, TokenId id, std::string name);
 
 }  // namespace usher

@@ -1,5 +1,3 @@
-#include "actors/market/events/delivery/token_revocation.hpp"
-
 #include "actors/market/events/delivery/subscription_door.hpp"
 
 namespace usher {

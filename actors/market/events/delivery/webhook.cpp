@@ -10,7 +10,6 @@
 
 #include "actors/market/core/sealing.hpp"
 #include "actors/market/outbound/https_call.hpp"
-#include "actors/market/outbound/public_address.hpp"
 #include "base/hex.hpp"
 #include "base/text.hpp"
 

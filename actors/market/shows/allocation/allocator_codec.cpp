@@ -49,6 +49,7 @@ static constexpr Waiter::Status last_of(Waiter::Status) { return Waiter::Status:
 std::string encode_with(CommandCodec<Waiter>, const Waiter::Command& command) {
   return write_versioned_command(command);
 }
+bool all_nodes_read_with(CommandCodec<Waiter>, const Waiter::Command&) { return true; }
 CommandCodec<Waiter>::Decoded decode_with(CommandCodec<Waiter>, std::string_view) {
   return std::unexpected{CodecError::unknown_type};
 }

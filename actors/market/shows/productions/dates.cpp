@@ -101,7 +101,7 @@ Task<Seen<Production>> update_date(Invocation call, Run& run, Production::Date d
   if (followed.state->lags_behind(state.show.plan, call.market.now()))
     co_await change_plan(call, run, date.show, followed);
   const Production::Command finish = Production::FinishDate{date.show, state.revision};
-  co_return co_await call.market.productions.ask(run.id, finish, call.ask_options());
+  co_return co_await call.market.ask<Production>(run.id, finish, call.ask_options());
 }
 
 // It never fails, and answers with the latest state that it has seen.
@@ -136,7 +136,7 @@ std::vector<Production::Date> dates_at(const std::vector<TimeMs>& starts,
 Task<Seen<Production>> change_production(Invocation call, ProductionId id,
                                          Production::Command command) {
   const auto changed =
-      co_await call.market.productions.ask(id, std::move(command), call.ask_options());
+      co_await call.market.ask<Production>(id, std::move(command), call.ask_options());
   const production_dates::Run run{id, changed};
   co_return co_await production_dates::update_until(call, run, call.deadline());
 }
@@ -160,7 +160,7 @@ Task<Seen<Show>> change_model(Invocation call, ShowId id, Show::Command command)
 }
 
 Task<Seen<Production>> update_dates(Invocation call, ProductionId id) {
-  const auto production = co_await call.market.productions.get(id, call.deadline());
+  const auto production = co_await call.market.get<Production>(id, call.deadline());
   const production_dates::Run run{id, production};
   co_return co_await production_dates::update_until(call, run, std::numeric_limits<TimeMs>::max());
 }
@@ -168,7 +168,7 @@ Task<Seen<Production>> update_dates(Invocation call, ProductionId id) {
 Task<std::string> model_plan_bytes(Invocation call, ProductionId id, Show::StoredPlan plan) {
   std::string bytes;
   for (const Version version : plan.pieces) {
-    const auto page = co_await call.market.productions.plan_piece(id, version);
+    const auto page = co_await call.market.list(ModelPlanPiece{id, version});
     for (const std::string& piece : page.rows) bytes += piece;
   }
   co_return bytes;

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "actors/market/market.hpp"
-#include "actors/market/shows/productions/production_service.hpp"
+#include "actors/market/shows/productions/production_lists.hpp"
 #include "actors/runtime/tasks/task.hpp"
 
 namespace usher {

@@ -47,7 +47,7 @@ Task<> redraw_production(Invocation call, ProductionId id, std::shared_ptr<const
   const auto work = std::make_shared<redrawing::Work>();
   *work = {model, {}, std::move(drawing), model->places(), /*keeps_root=*/true};
   work->former_bytes = co_await model_plan_bytes(call, id, model->plan);
-  const auto production = co_await call.market.productions.get(id, call.deadline());
+  const auto production = co_await call.market.get<Production>(id, call.deadline());
   std::vector<ShowId> followers;
   for (const Production::Date& date : production.state->dates) {
     const auto show = co_await attempt(call.market.shows.get(date.show, call.deadline()));

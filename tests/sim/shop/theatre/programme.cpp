@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "actors/market/baskets/seasons.hpp"
-#include "actors/market/venues/venue_service.hpp"
+#include "actors/market/venues/venue_records.hpp"
 #include "tests/sim/shop/people.hpp"
 #include "tests/sim/shop/theatre/patrons.hpp"
 
@@ -15,7 +15,7 @@ constexpr DurationMs cancels_after_ms = 14'000;
 constexpr DurationMs starts_after_ms = 80'000;  // after the trading, and before the first audit
 
 Task<Venue::State> offer_gift_cards(Invocation call) {
-  return call.market.venues.change(call.user(), Venue::OfferGiftCards{true}, call.ask_options());
+  return change_venue(call, call.user(), Venue::OfferGiftCards{true});
 }
 
 Person new_person(Shop& shop, const std::string& name) {

@@ -9,11 +9,8 @@
 #include "actors/market/domain/venues/venue.hpp"
 #include "actors/market/market.hpp"
 #include "actors/market/shows/seating/seat_plan.hpp"
-#include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
-
-class Door;
 
 struct SavedHall {
   static constexpr std::size_t bytes_max = 256 * 1024;  // about 25,000 seats
@@ -24,19 +21,11 @@ struct SavedHall {
 [[nodiscard]] std::string encode_hall(const SavedHall& hall);
 [[nodiscard]] std::optional<SavedHall> decode_hall(std::string_view bytes);
 
-class VenueService {
- public:
-  explicit VenueService(Door& door) : door_(door) {}
-
-  // It is empty for a seller who has saved nothing.
-  Task<Venue::State> get(UserId seller, TimeMs deadline) const;
-  Task<Venue::State> change(UserId seller, Venue::Command command, AskOptions options) const;
-  // Stores `bytes` as the file of the hall.
-  Task<Venue::State> save_hall(Invocation call, UserId seller, Venue::SaveHall save,
-                               std::string bytes) const;
-
- private:
-  Door& door_;
-};
+// It is empty for a seller who has saved nothing.
+Task<Venue::State> read_venue(Invocation call, UserId seller);
+Task<Venue::State> change_venue(Invocation call, UserId seller, Venue::Command command);
+// Stores `bytes` as the file of the hall.
+Task<Venue::State> save_hall(Invocation call, UserId seller, Venue::SaveHall save,
+                             std::string bytes);
 
 }  // namespace usher

@@ -1,0 +1,40 @@
+// The lists of productions. change_production() of dates.hpp changes one, and updates its dates.
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include "actors/market/core/numbers.hpp"
+#include "actors/market/domain/shows/production.hpp"
+#include "actors/market/market.hpp"
+
+namespace usher {
+
+using ProductionRow = AggregateRow<Production>;
+
+// Newest first.
+struct ProductionsOf {
+  static constexpr std::uint16_t id = QueryNumber::productions_of_seller;
+  using Item = ProductionRow;
+  static constexpr std::size_t rows_max = 50;  // of a page, because a row can have 100 KB
+  UserId seller;
+  PageRequest page;
+
+  [[nodiscard]] ListPlan plan(const Runtime& runtime) const;
+  [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const;
+};
+extern template struct CompiledList<ProductionsOf>;
+
+// One row, with the bytes of that event.
+struct ModelPlanPiece {
+  static constexpr std::uint16_t id = QueryNumber::model_plan_piece;
+  using Item = std::string;
+  ProductionId production;
+  Version version = 0;
+
+  [[nodiscard]] ListPlan plan(const Runtime& runtime) const;
+  [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const;
+};
+extern template struct CompiledList<ModelPlanPiece>;
+
+}  // namespace usher
