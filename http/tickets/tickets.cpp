@@ -50,7 +50,7 @@ Response ticket_list(const Currency& currency, const Page<TicketRow>& page) {
 using Age = std::optional<std::int64_t>;
 
 std::expected<Age, Response> age_for(const Context& context, const Request& request) {
-  constexpr DurationMs second = 1'000;
+  constexpr DurationMs second_ms = 1'000;
   const auto wanted = request.query_param("consistency").value_or("linearizable");
   if (wanted == "linearizable") return Age{};
   if (wanted != "stale")
@@ -59,7 +59,7 @@ std::expected<Age, Response> age_for(const Context& context, const Request& requ
                                        "consistency")};
   const auto lag_ms = context.market.tickets.lag_ms();
   if (!lag_ms) return std::unexpected{problem(Refusal{Failure::unavailable, 0, {}})};
-  return (*lag_ms + second - 1) / second;
+  return (*lag_ms + second_ms - 1) / second_ms;
 }
 
 Response of_age(Age age, Response response) {
