@@ -1195,9 +1195,6 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/Forbidden'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '409':
-          description: "`resale_in_progress`, instead of 202 until all nodes of a cluster run 0.4.0."
-          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
         '412': {$ref: '#/components/responses/Stale'}
         '422': {$ref: '#/components/responses/KeyReused'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
@@ -2536,9 +2533,6 @@ paths:
         '401': {$ref: '#/components/responses/NotAuthorized'}
         '403': {$ref: '#/components/responses/Unconfirmed'}
         '404': {$ref: '#/components/responses/NotFound'}
-        '409':
-          description: "`resale_in_progress`, instead of 202 until all nodes of a cluster run 0.4.0."
-          content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
         '410':
           description: "`ticket_void`."
           content: {application/json: {schema: {$ref: '#/components/schemas/Errors'}}}
@@ -3314,7 +3308,7 @@ paths:
         Each line is one hold or sale of one ticket, with the buyer and the price of that order. A ticket
         that was resold has a line for each of its sales, and the earlier ones have the status `resold`.
         A ticket that was voided without a refund has the status `void`. The columns `resale` and `test`
-        say `yes` or `no`. `test` is empty for a hold, and may be empty while a cluster is being upgraded.
+        say `yes` or `no`. `test` is empty for a hold.
         A refunded sale keeps its line. docs/reference/audience.md lists the columns.
       security: [{session: []}, {bearer: []}, {apiKey: []}]
       parameters:
@@ -6889,8 +6883,6 @@ paths:
       tags: [operations]
       operationId: getLedger
       summary: The ledger's balances and the shop's result by month.
-      description: |
-        Like all operations on the ledger, it answers 503 until every node of a cluster is upgraded.
       security: [{operator: []}]
       parameters:
         - {$ref: '#/components/parameters/TimeZone'}
