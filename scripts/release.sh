@@ -50,6 +50,7 @@ last_release() {  # prints the newest commit in the manual's table of releases
 
 build_last_release() {  # sets USHER_FORMER
   local commit folder
+  need upgrade
   commit=$(last_release)
   folder=$PWD/build/releases/$commit
   mkdir -p "$folder"

@@ -349,6 +349,25 @@ TEST_CASE_FIXTURE(TransferShop, "a holder is told of a ticket that the opening m
   CHECK(mail_to_holder(MailKind::ticket_reinstated).size() == 1);
 }
 
+TEST_CASE_FIXTURE(Shop,
+                  "a seller who is told of an old reversal also hears that the dispute was won") {
+  options.payouts = options.attaches = true;
+  open();
+  onboard_seller();
+  pay_without_books(the_seller);
+  record_dispute(Dispute::Status::lost);
+  record_dispute(Dispute::Status::won);
+  const auto mails = [&](MailKind kind) {
+    const auto mail = await(market().outbox.mail_of(at.order, {20, {}}));
+    return std::ranges::count_if(mail.value().rows, [&](const MailRow& row) {
+      return row.state.request.to == the_seller && row.state.request.kind == kind;
+    });
+  };
+  REQUIRE(open_books() == 1);
+  CHECK(mails(MailKind::payout_reversed) == 1);
+  CHECK(mails(MailKind::dispute_won) == 1);
+}
+
 TEST_CASE("a late win goes to the buyer of an old resale whose reseller is owed the price") {
   ResaleShop shop{/*has_payouts=*/true, /*has_books=*/false};
   const PaymentLocation first = shop.at;
