@@ -127,8 +127,8 @@ endforeach()
 usher_units(usher_links "apart=link_version" "all=.")
 usher_units(usher_codec "apart=ticket_codec|show_codec" "others=.")
 usher_units(usher_config "sizes=sizing|units" "settings=.")
-usher_units(usher_domain "apart=/show.cpp|/subscription.cpp" "orders=/sales/" "tickets=/tickets/"
-            "others=.")
+usher_units(usher_domain "apart=/show.cpp|/subscription.cpp" "orders=/(invoices|ledger|sales)/"
+            "tickets=/(admission|tickets)/" "others=.")
 usher_units(usher_actors "apart=/buyer_calls"
             "shows=/shows/|/show_entry" "events=/events/" "payments=/(payments|outbound)/"
             "cold=/(customers|identity|invoices|migration)/|/audience/box_office"

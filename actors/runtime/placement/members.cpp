@@ -18,10 +18,6 @@ constexpr std::uint8_t raft_replicates = 1;
 // Whoever lacks no more is given a vote.
 constexpr consensus::Index lack_of_voter_max = 256;
 
-bool has(const std::vector<ReplicaId>& replicas, ReplicaId replica) {
-  return std::find(replicas.begin(), replicas.end(), replica) != replicas.end();
-}
-
 std::string key_of(ShardNumber shard) {
   return ByteWriter{}.u16(keys::no_shard).raw("members").u16(shard).take();
 }

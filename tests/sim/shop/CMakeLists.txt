@@ -2,8 +2,9 @@
 
 # The rules of sales and tickets with the seeded bugs in them. This unit defines all that their
 # objects in usher_domain do, so the linker leaves those out.
-file(GLOB rules CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/actors/market/domain/sales/*.cpp
-     ${PROJECT_SOURCE_DIR}/actors/market/domain/tickets/*.cpp)
+set(folders invoices ledger sales admission tickets)
+list(TRANSFORM folders REPLACE ".+" "${PROJECT_SOURCE_DIR}/actors/market/domain/\\0/*.cpp")
+file(GLOB rules CONFIGURE_DEPENDS ${folders})
 seeded_copy(seeded_rules seeded_bugs.cmake ${rules})
 # Likewise the use cases of baskets, which are one unit of usher_actors.
 file(GLOB use_cases CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/actors/market/baskets/*.cpp)

@@ -1954,7 +1954,7 @@ export interface paths {
          * @description Each line is one hold or sale of one ticket, with the buyer and the price of that order. A ticket
          *     that was resold has a line for each of its sales, and the earlier ones have the status `resold`.
          *     A ticket that was voided without a refund has the status `void`. The columns `resale` and `test`
-         *     say `yes` or `no`. `test` is empty for a hold, and may be empty while a cluster is being upgraded.
+         *     say `yes` or `no`. `test` is empty for a hold.
          *     A refunded sale keeps its line. docs/reference/audience.md lists the columns.
          */
         get: operations["exportShowSales"];
@@ -4281,10 +4281,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /**
-         * The ledger's balances and the shop's result by month.
-         * @description Like all operations on the ledger, it answers 503 until every node of a cluster is upgraded.
-         */
+        /** The ledger's balances and the shop's result by month. */
         get: operations["getLedger"];
         put?: never;
         post?: never;
@@ -10062,15 +10059,6 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
-            /** @description `resale_in_progress`, instead of 202 until all nodes of a cluster run 0.4.0. */
-            409: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Errors"];
-                };
-            };
             412: components["responses"]["Stale"];
             422: components["responses"]["KeyReused"];
             429: components["responses"]["TooManyRequests"];
@@ -12028,15 +12016,6 @@ export interface operations {
             401: components["responses"]["NotAuthorized"];
             403: components["responses"]["Unconfirmed"];
             404: components["responses"]["NotFound"];
-            /** @description `resale_in_progress`, instead of 202 until all nodes of a cluster run 0.4.0. */
-            409: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["Errors"];
-                };
-            };
             /** @description `ticket_void`. */
             410: {
                 headers: {
