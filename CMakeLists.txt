@@ -186,9 +186,6 @@ add_subdirectory(examples/nats)
 
 find_program(PYTHON3 python3 HINTS /usr/bin)  # the one that sees the packages of deploy/packages.txt
 include(cmake/testing.cmake)
-# A store with fault injection, for tests and benchmarks.
-add_library(usher_memory_store STATIC EXCLUDE_FROM_ALL tests/support/memory_store.cpp)
-target_link_libraries(usher_memory_store PUBLIC usher_persistence)
 if(USHER_TESTS)
   enable_testing()
   add_subdirectory(tests)

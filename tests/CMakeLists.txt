@@ -31,6 +31,10 @@ add_library(usher_test_main OBJECT support/main.cpp)
 target_link_libraries(usher_test_main PUBLIC usher_test_paths dep_doctest)
 usher_optimise(-O1 usher_test_main usher_test_paths)
 
+add_library(usher_memory_store STATIC support/memory_store.cpp)
+target_link_libraries(usher_memory_store PUBLIC usher_persistence)
+usher_optimise(-O2 usher_memory_store)
+
 add_test(NAME copy_servers
          COMMAND ${CMAKE_COMMAND} -DFROM=${PROJECT_BINARY_DIR} -DTO=${PROJECT_BINARY_DIR}/tested
                  -P ${PROJECT_SOURCE_DIR}/cmake/copy_servers.cmake)

@@ -191,11 +191,11 @@ struct Runtime {
   caf::actor outside;  // the application's own: what its effects are sent to (Outbox)
   std::vector<caf::actor> shard_actors;
   // What follows from records that came as a copy from another node, the first with that offset;
-  // nullopt: they can't be read (projections/copied.hpp). Of the application; any thread.
+  // nullopt: they can't be read (entities/copied.hpp). Of the application; any thread.
   std::function<std::optional<WriteBatch>(const Journal&, ShardNumber, Offset first,
                                           const std::vector<std::string>& records)>
       derive_copied;
-  // Of one stream (projections/audit.hpp). Likewise.
+  // Of one stream (entities/audit.hpp). Likewise.
   bool (*is_derived_wrongly)(const Journal&, ShardNumber, const std::string& stream) = nullptr;
   // Called after each commit by one actor at a time, with what was committed, in feed order.
   std::function<void(std::vector<FeedRecord>)> on_committed;

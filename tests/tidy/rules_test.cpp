@@ -172,7 +172,7 @@ TEST_CASE("consensus sees nobody, and nobody sees which core runs") {
     return libraries_in_consensus({"consensus/solo.cpp", "#include <" + header + ">\n"});
   };
   CHECK(in_consensus("string_view").empty());
-  CHECK(in_consensus("tl/expected.hpp").empty());
+  CHECK(in_consensus("expected").empty());
   CHECK(in_consensus("rocksdb/db.h").size() == 1);
   CHECK(in_consensus("sys/socket.h").size() == 1);
 }

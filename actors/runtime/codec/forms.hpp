@@ -26,7 +26,7 @@
 //   static AddedV1 lowered(const Counter::Added& added) { return {added.amount}; }
 //   template <>
 //   struct Earlier<Counter::Added> : EarlierForms<AddedV1> {
-//     static constexpr std::uint16_t since = 7;  // link_version of its release
+//     static constexpr std::uint16_t since = N;  // link_version of its release
 //   };
 #pragma once
 
