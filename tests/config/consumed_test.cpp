@@ -47,7 +47,7 @@ void add_read(const std::string& text, Names& names) {
                  [&](const std::smatch& m) { sections[m.str(1)] = m.str(2); });
   for_each_match(text, std::regex{R"(const LogSettings& (\w+))"},
                  [&](const std::smatch& m) { sections[m.str(1)] = "log"; });
-  for_each_match(text, std::regex{R"(((?:\w+\.)*config\.)?(\w+)\.(\w+))"},
+  for_each_match(text, std::regex{R"(((?:\w+\.)*config_?\.)?(\w+)\.(\w+))"},
                  [&](const std::smatch& m) {
                    if (m[1].matched)
                      names.insert(m.str(2) + "." + m.str(3));

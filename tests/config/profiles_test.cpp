@@ -89,7 +89,7 @@ TEST_CASE("a setting that a document names is there") {
   for (const std::string& document : documents) {
     const std::string text = content(document);
     for (std::sregex_iterator it{text.begin(), text.end(), key}, end; it != end; ++it) {
-      if (!sections.contains(it->str(1))) continue;
+      if (!sections.contains(it->str(1)) || it->str(2) == "hpp") continue;
       CAPTURE(document);
       CAPTURE(it->str());
       CHECK(find_setting(it->str(1) + "." + it->str(2)) != nullptr);
