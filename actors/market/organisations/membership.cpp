@@ -26,7 +26,7 @@ using Record = std::shared_ptr<const Organisation::State>;
 
 // Null if the seller has no record.
 Task<Record> record_of(Invocation call, UserId seller) {
-  const auto read = co_await attempt(read_organisation(call, std::move(seller)));
+  const auto read = co_await attempt(read_organisation(call, seller));
   if (read) co_return read->state;
   if (is(read.error(), Rejection::not_found)) co_return Record{};
   co_return std::unexpected{read.error()};
