@@ -2,6 +2,7 @@
 // refuses or postpones what a balance does not cover. Its rules are those of Stripe Connect.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -45,6 +46,7 @@ class Bank final : public ModelGateway, public GatewayAdmin {
   void pay_back(const UserId& payee);
   void forget_refusals() { refused_keys_.clear(); }  // as Stripe does after a day
   void top_up(Cents amount);                         // the shop's own money
+  void withdraw_balance() { top_up(-std::max<Cents>(shop_, 0)); }
 
   bool loses_payout_replies = false;
 

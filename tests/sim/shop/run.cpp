@@ -125,6 +125,7 @@ void start_some(Shop& shop, std::span<const Activity> among) {
 
 void trade_under_faults(Shop& shop, int ticks, bool has_theatre) {
   Dice& dice = shop.dice;
+  const bool withdraws_balance = shop.seed % 10 == 0;  // so that refunds have to wait for funds
   shop.bank.faults_one_in = 3 + dice.below(6);
   for (; ticks > 0 && !has_ended(shop); --ticks) {
     if (dice.one_in(60)) disturb(shop);
@@ -135,6 +136,7 @@ void trade_under_faults(Shop& shop, int ticks, bool has_theatre) {
     if (dice.one_in(15)) shop.bank.pay_out(payee);
     if (dice.one_in(60)) shop.bank.pay_back(payee);
     if (dice.one_in(20) && shop.bank.lacks_funds()) shop.bank.top_up(5'000);
+    if (withdraws_balance && dice.one_in(50)) shop.bank.withdraw_balance();
     shop.tick();
   }
   shop.bank.faults_one_in = 0;

@@ -242,7 +242,7 @@ TEST_CASE("each bug in the product's rules is caught by the check that it breaks
                               {"any_time_admits", "entry times", 1},
                               {"dispute_allows_resale", "resales", 1},
                               {"used_resale_is_refunded", "used resales", 13},
-                              {"resale_fee_is_refunded", "ledger", 20},
+                              {"resale_fee_is_refunded", "ledger", 12},
                               {"refund_has_no_credit_note", "invoices", 1},
                               // the two-phase commit of a basket
                               {"abort_ends_any_attempt", "baskets", 17},
