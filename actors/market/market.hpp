@@ -16,7 +16,7 @@
 #include "actors/market/core/shop_rules.hpp"
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/permission.hpp"
-#include "actors/runtime/compiled.hpp"
+#include "actors/runtime/tasks/door_tasks.hpp"
 #include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
@@ -25,9 +25,9 @@ class AccountService;
 class AdmissionService;
 class AllocationService;
 class AudienceService;
+class BuyerLimit;
 class DeclineLimit;
 class FeedService;
-class HoldLimits;
 class IdentityService;
 class LeaderCalls;
 class LedgerService;
@@ -81,7 +81,7 @@ struct Market {
   AdmissionService& admission;
   FeedService& feed;
   SubscriptionDoor& subscriptions;
-  HoldLimits& holds;
+  BuyerLimit& holds;
   LedgerService& ledger;
   AudienceService& audience;
   IdentityService& identity;
@@ -91,15 +91,16 @@ struct Market {
 
   [[nodiscard]] TimeMs now() const { return ids.now(); }
 
-  // Tickets, orders, accounts and shows go through their services instead.
+  // Tickets, orders, accounts and shows go through their services instead. The exception is
+  // Order::NoteDocument: it cannot end an order, so it need not wait for the order's tickets.
   template <class A>
   Task<Seen<A>> ask(typename A::Key key, typename A::Command command,
                     const AskOptions& options) const {
-    return Compiled<A>::ask(door, {std::move(key), std::move(command)}, options);
+    return usher::ask<A>(door, std::move(key), std::move(command), options);
   }
   template <class A>
   Task<Seen<A>> get(typename A::Key key, TimeMs deadline) const {
-    return Compiled<A>::get(door, {std::move(key)}, deadline);
+    return usher::get<A>(door, std::move(key), deadline);
   }
   template <class Query>
   Task<Page<typename Query::Item>> list(Query query) const {

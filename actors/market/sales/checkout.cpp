@@ -120,11 +120,11 @@ bool may_be_a_seat(const Refusal& refusal) {
 
 // A guest has one allowance. An account has its own, and that of its pool.
 Task<> require_allowances(Invocation call, WantedHold wanted, bool is_guest) {
-  if (wanted.pool) co_await call.market.holds.require_room(call, wanted);
+  if (wanted.pool) co_await require_room_to_hold(call, wanted);
   if (is_guest) co_return {};
   wanted.pool.reset();
   wanted.is_network = false;
-  co_return co_await call.market.holds.require_room(call, wanted);
+  co_return co_await require_room_to_hold(call, wanted);
 }
 
 WantedHold hold_of(const ShopRules& rules, const Checkout& checkout) {
@@ -139,7 +139,7 @@ WantedHold hold_of(const ShopRules& rules, const Checkout& checkout) {
 // Whoever has paid before leaves the network's pool when that is used up.
 Task<bool> leave_pool(Invocation call, Checkout& checkout) {
   if (!checkout.standing.is_unproved()) co_return false;
-  const auto has_paid = co_await attempt(call.market.holds.has_paid(checkout.standing.payer));
+  const auto has_paid = co_await attempt(has_paid_order(call, checkout.standing.payer));
   if (!has_paid.value_or(false)) co_return false;
   checkout.standing.kind = CallerStanding::Kind::proved;
   checkout.standing.pool = {};
@@ -243,7 +243,7 @@ Task<RoomVisit> visit_room(Invocation call, ShowId show, WaitingRoom::Action act
   }
   auto visited = co_await market.rooms.visit(call, show, action, queue_token, standing);
   if (!joins_unproved || !visited.room || !visited.room->is_on_standby) co_return visited;
-  const auto has_paid = co_await attempt(market.holds.has_paid(standing.payer));
+  const auto has_paid = co_await attempt(has_paid_order(call, standing.payer));
   if (!has_paid.value_or(false)) co_return visited;
   const CallerStanding own{CallerStanding::Kind::proved, standing.payer, standing.payer};
   co_return co_await market.rooms.visit(call, show, action, queue_token, own);
@@ -256,21 +256,21 @@ Task<Seen<Allocator>> join_waiting_list(Invocation call, WantedPlace wanted) {
   const Invocation in_queue = as_queued(call, wanted.queued_as);
   co_await market.rooms.require_admission(in_queue, show, std::move(wanted.queue_token));
   if (wanted.standing.is_unproved() && market.rules.can_prove) {
-    const bool has_paid = co_await market.holds.has_paid(call.user());
+    const bool has_paid = co_await has_paid_order(call, call.user());
     if (!has_paid)
       co_return rejected_as(Rejection::address_unconfirmed,
                             phrase("Confirm your e-mail address to join the waiting list"));
   }
   const auto summary = co_await show_summary(call, show);
   if (summary.needs_account) co_await require_confirmed(call);
-  co_await market.holds.require_room_to_wait(call, show, quantity);
+  co_await require_room_to_wait(call, show, quantity);
   const WaiterId id{market.ids.new_order_id(show.slot()).bytes()};
   Allocator::Command join =
       Allocator::JoinList{id, call.user(), std::move(wanted.category), quantity};
   auto joined = co_await market.allocation.allocate(show, std::move(join), call.deadline());
   // Concurrent requests for different shows all pass the first check, so it is repeated.
   if (joined.state->place.position != 0) {
-    const auto within = co_await attempt(market.holds.require_room_to_wait(call, show, quantity));
+    const auto within = co_await attempt(require_room_to_wait(call, show, quantity));
     if (!within && is(within.error(), Rejection::too_many_unpaid_places)) {
       Allocator::Command leave = Allocator::LeaveList{call.user()};
       const auto left =
@@ -320,7 +320,7 @@ static Task<UserId> earlier_payer(Invocation call, OrderId id) {
     if (!show || !show->counting) co_return UserId{};
     payer = show->counting->visitor;
   }
-  const bool has_paid = co_await call.market.holds.has_paid(payer);
+  const bool has_paid = co_await has_paid_order(call, payer);
   co_return has_paid ? payer : UserId{};
 }
 

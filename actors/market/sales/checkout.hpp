@@ -69,9 +69,9 @@ struct PlacedOrder {
 };
 
 // A show's places need admission by its waiting room, unless they are on resale or in a presale.
-// That and the buyer's HoldLimits do not apply if the request repeats a placed order.
+// That and the buyer's hold limits do not apply if the request repeats a placed order.
 Task<PlacedOrder> place_order(Invocation call, Checkout checkout);
-// The same without the buyer's HoldLimits, for the further nights of a season.
+// The same without the buyer's hold limits, for the further nights of a season.
 Task<PlacedOrder> hold_places(Invocation call, Checkout checkout);
 // For a member who may sell at the counter. The buyer is usually a guest. `once` and `code` are
 // used as in place_order. With OrderAdditions::pay_later, it is a reservation.

@@ -167,10 +167,7 @@ Phrase message_to_guest(const ShopRules& rules, std::uint64_t places) {
       "try again later");
 }
 
-}  // namespace
-}  // namespace hold_query
-
-struct HoldLimits::CountAtHome {
+struct CountAtHome {
   static constexpr CallNumber number = CallNumber::count_hold;
   static constexpr CallKind kind = CallKind::reads;  // counting twice keeps an upper bound true
   using Result = std::optional<HoldCount>;
@@ -179,22 +176,16 @@ struct HoldLimits::CountAtHome {
   [[nodiscard]] Slot slot() const { return hold.holder.slot(); }
   static Task<Result> run(const Invocation& call, CountAtHome request) {
     return from_callback<Result>(
-        std::bind_front(&BuyerLimit::count, &call.market.holds.counts_, request.hold));
+        std::bind_front(&BuyerLimit::count, &call.market.holds, request.hold));
   }
 };
 
-HoldLimits::HoldLimits(RemoteQueries& queries, LeaderCalls& calls, const BuyerLimit& counts)
-    : queries_(queries), counts_(counts) {
-  define_lists<hold_query::RecentHolds, hold_query::OpenWishes, hold_query::PaidOrder>(
-      queries, queries.runtime());
-  calls.define<CountAtHome>();
-}
-
+// Counts the order. Gives nullopt if it is certain to be within the rules, and otherwise the shards
+// to read, or an empty set for all.
 // An order is counted before it is placed, in case this node fails, and again afterwards, in case
 // the home has loaded its counts meanwhile.
-Task<std::optional<ShardSet>> HoldLimits::count(Invocation call, ShopRules rules,
-                                                WantedHold wanted) const {
-  const Runtime& runtime = queries_.runtime();
+Task<std::optional<ShardSet>> count_hold(Invocation call, ShopRules rules, WantedHold wanted) {
+  const Runtime& runtime = call.market.queries.runtime();
   const CountAtHome request{
       {HolderKey::of(wanted.pool.value_or(call.user())),
        HoldCount::in(runtime.shards.shard_of(wanted.slot), 1, wanted.places)}};
@@ -209,7 +200,16 @@ Task<std::optional<ShardSet>> HoldLimits::count(Invocation call, ShopRules rules
   co_return sum->shards_among(runtime.shards.count());
 }
 
-Task<> HoldLimits::require_room(Invocation call, WantedHold wanted) const {
+}  // namespace
+}  // namespace hold_query
+
+void define_hold_limits(RemoteQueries& queries, LeaderCalls& calls) {
+  define_lists<hold_query::RecentHolds, hold_query::OpenWishes, hold_query::PaidOrder>(
+      queries, queries.runtime());
+  calls.define<hold_query::CountAtHome>();
+}
+
+Task<> require_room_to_hold(Invocation call, WantedHold wanted) {
   constexpr std::size_t buyers_per_network = 4;
   ShopRules rules = call.market.rules;
   if (wanted.is_network) {
@@ -222,37 +222,40 @@ Task<> HoldLimits::require_room(Invocation call, WantedHold wanted) const {
     rules.repeated_holds_max *= buyers_per_network;
   }
   if (!rules.limits_holds()) co_return {};
-  const auto shards = co_await count(call, rules, wanted);
+  const auto shards = co_await hold_query::count_hold(call, rules, wanted);
   if (!shards) co_return {};
+  RemoteQueries& queries = call.market.queries;
   const TimeMs now = call.market.now();
   const hold_query::RecentHolds query{wanted.pool.value_or(call.user()),
                                       now - std::max(rules.repeat_window_ms, wanted.hold_ms),
                                       wanted.pool.has_value()};
-  const auto orders = co_await read_list(queries_, queries_.runtime(), query, *shards);
+  const auto orders = co_await read_list(queries, queries.runtime(), query, *shards);
   auto room = hold_query::judge(rules, orders.rows, wanted.is_placed ? 0 : wanted.places, now);
   if (!room && wanted.is_network)
     set_message(room.error(), hold_query::message_to_guest(call.market.rules, wanted.places));
   co_return room;
 }
 
-Task<bool> HoldLimits::has_paid(UserId payer) const {
+Task<bool> has_paid_order(Invocation call, UserId payer) {
+  RemoteQueries& queries = call.market.queries;
   const hold_query::PaidOrder query{std::move(payer)};
-  const auto found = co_await read_list(queries_, queries_.runtime(), query);
+  const auto found = co_await read_list(queries, queries.runtime(), query);
   co_return !found.rows.empty();
 }
 
-Task<> HoldLimits::require_room_to_wait(Invocation call, ShowId show, std::uint64_t places) const {
+Task<> require_room_to_wait(Invocation call, ShowId show, std::uint64_t places) {
   const ShopRules& rules = call.market.rules;
   if (!rules.limits_holds()) co_return {};
   const WantedHold wanted{show.slot(), places};
-  const auto shards = co_await count(call, rules, wanted);
+  const auto shards = co_await hold_query::count_hold(call, rules, wanted);
   if (!shards) co_return {};
+  RemoteQueries& queries = call.market.queries;
   const TimeMs now = call.market.now();
   const hold_query::OpenWishes others{call.user(), show, now};
-  const auto wishes = co_await read_list(queries_, queries_.runtime(), others, *shards);
+  const auto wishes = co_await read_list(queries, queries.runtime(), others, *shards);
   const auto awaited = std::reduce(wishes.rows.begin(), wishes.rows.end());
   const hold_query::RecentHolds recent{call.user(), now - rules.repeat_window_ms};
-  const auto orders = co_await read_list(queries_, queries_.runtime(), recent, *shards);
+  const auto orders = co_await read_list(queries, queries.runtime(), recent, *shards);
   auto room = hold_query::judge(rules, orders.rows, places + awaited, now);
   if (!room && awaited > 0 && is(room.error(), Rejection::too_many_unpaid_places))
     set_message(room.error(),

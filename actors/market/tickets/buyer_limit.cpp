@@ -87,11 +87,16 @@ void post(const caf::actor& to, Body body) {
   caf::anon_send(to, Message{std::move(body)});
 }
 
+HoldCounts::Home home_of(const Runtime& runtime, Slot slot) {
+  const ShardNumber shard = runtime.shards.shard_of(slot);
+  return {shard, runtime.epochs[shard]};
+}
+
 // How long no other node has admitted a reservation of this buyer. What the previous leader
 // admitted is decided before its deadline, and answered soon after that or never.
 DurationMs counted_here_ms(const Runtime& runtime, Slot buyer) {
   if (!runtime.forwarding) return std::numeric_limits<DurationMs>::max();
-  if (runtime.epochs[runtime.shards.shard_of(buyer)] == 0) return 0;
+  if (home_of(runtime, buyer).epoch == 0) return 0;
   return runtime.forwarding->steady_ms() - runtime.opened_ms -
          2 * runtime.options.stalled_append_ms;
 }
@@ -163,20 +168,14 @@ class Counter {
     HoldCount where;  // only its shards matter
   };
 
-  [[nodiscard]] HoldCounts::Home home_of(HolderKey holder) const {
-    const Runtime& runtime = queries_.runtime();
-    const ShardNumber shard = runtime.shards.shard_of(holder.slot());
-    return {shard, runtime.epochs[shard]};
-  }
-
   [[nodiscard]] std::optional<HoldCount> count_of(HolderKey holder) const {
-    return counts_.find(holder, home_of(holder));
+    return counts_.find(holder, home_of(queries_.runtime(), holder.slot()));
   }
 
   // The counts are loaded once the previous leader's orders are certain to be stored.
   void load_counts_if_due(HolderKey holder) {
     const Runtime& runtime = queries_.runtime();
-    if (!counts_.needs_load(home_of(holder), steady_ms(*self_))) return;
+    if (!counts_.needs_load(home_of(runtime, holder.slot()), steady_ms(*self_))) return;
     const std::vector<Epoch> epochs(runtime.epochs.begin(), runtime.epochs.end());
     if (counted_here_ms(runtime, holder.slot()) <= 0) return;
     // An order outlives its deadline while its payment is open, and the nodes' clocks differ.
@@ -200,7 +199,7 @@ class Counter {
     }
     if (where.shards == 0) return done(std::vector<OrderId>{});
     const DurationMs lag_ms =
-        std::min({quiet_ms, counted_here_ms(runtime, slot_of_buyer(buyer)), replica_lag_ms_max});
+        std::min({quiet_ms, counted_here_ms(runtime, home_slot(buyer)), replica_lag_ms_max});
     std::optional<std::vector<OrderId>> in_memory;
     contained(runtime, "reading a buyer's orders", [&] {
       if (queries_.holds_all() && queries_.door().may_peek(lag_ms))
@@ -285,7 +284,7 @@ void BuyerLimit::reserve(TicketId id, Ticket::Reserve reservation, AskOptions op
     return count_and_reserve(id, std::move(reservation), options, std::move(done));
   // Refuse here: forwarding would retry the same answer from the buyer's shard for seconds.
   if (door_.runtime().is_slot_down(id.slot())) return done(failed_with(Failure::unavailable));
-  const Slot slot = slot_of_buyer(reservation.buyer);
+  const Slot slot = home_slot(reservation.buyer);
   // Nobody can count for this buyer now. The next leader of that shard reads the orders again.
   if (door_.runtime().is_slot_down(slot))
     return door_.ask<Ticket>(id, std::move(reservation), options, std::move(done));
@@ -316,7 +315,7 @@ void BuyerLimit::count_and_reserve(TicketId id, Ticket::Reserve reservation, Ask
   const UserId buyer = reservation.buyer;
   const OrderId order = reservation.order;
   const Epoch epoch =
-      runtime.forwarding ? runtime.epochs[runtime.shards.shard_of(slot_of_buyer(buyer))].load() : 0;
+      runtime.forwarding ? buyer_limit::home_of(runtime, home_slot(buyer)).epoch : 0;
   // Not led here yet, or no longer: what it knows of the buyer may be of any time.
   if (runtime.forwarding && epoch == 0) return done(failed_with(Failure::unavailable));
   auto then = [this, id, reservation = std::move(reservation), options, done = std::move(done),
@@ -371,7 +370,7 @@ Callback<Seen<Order>> BuyerLimit::noting_the_end(OrderId id, Callback<Seen<Order
     return [&runtime, id, done = std::move(done)](Answered<Seen<Order>> answer) {
       if (!answer || !answer->state->has_ended() || answer->state->show)
         return done(std::move(answer));
-      const Slot slot = slot_of_buyer(answer->state->buyer);
+      const Slot slot = home_slot(answer->state->buyer);
       const Callback<Told> counted = [answer = std::move(answer), done](const Answered<Told>&) {
         done(answer);
       };

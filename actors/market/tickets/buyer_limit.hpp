@@ -20,8 +20,6 @@ namespace usher {
 
 class RemoteQueries;
 
-[[nodiscard]] inline Slot slot_of_buyer(const UserId& buyer) { return slot_of_text(buyer.text); }
-
 // The refusal for orders.unpaid_places_max. `held` is what the buyer could pay or cancel.
 [[nodiscard]] std::unexpected<Refusal> too_many_unpaid(std::uint64_t limit, std::uint64_t held);
 

@@ -46,12 +46,15 @@ struct EndedOrders {
   std::vector<OrderId> orders;
 
   Answered<std::string> read(const Runtime& runtime, const ShardSet& shards) const {
-    std::vector<OrderId> here;
-    for (const OrderId& order : orders)
-      if (has_shard(shards, runtime.shards.shard_of(order.slot()))) here.push_back(order);
-    const auto ended = ended_among(runtime.journal, here);
-    if (!ended) return failed_with(Failure::unavailable);
-    return query_bytes(*ended);
+    std::vector<OrderId> ended;
+    for (const OrderId& order : orders) {
+      const ShardNumber shard = runtime.shards.shard_of(order.slot());
+      if (!has_shard(shards, shard)) continue;
+      const auto stored = stored_aggregate<Order>(runtime.journal, shard, order);
+      if (!stored) return failed_with(Failure::unavailable);
+      if (stored->state && stored->state->has_ended()) ended.push_back(order);
+    }
+    return query_bytes(ended);
   }
 };
 

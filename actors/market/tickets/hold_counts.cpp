@@ -6,7 +6,7 @@ namespace usher {
 
 HolderKey HolderKey::of(const UserId& holder) {
   const std::uint64_t below = slot_of_text('#' + holder.text) % (1U << bits_below_slot);
-  return {std::uint64_t{slot_of_text(holder.text)} << bits_below_slot | below};
+  return {std::uint64_t{home_slot(holder)} << bits_below_slot | below};
 }
 
 ShardSet HoldCount::shards_among(ShardNumber shard_count) const {

@@ -16,6 +16,8 @@
 
 namespace usher {
 
+[[nodiscard]] inline Slot home_slot(const UserId& holder) { return slot_of_text(holder.text); }
+
 // A hash of 20 bits, which bounds the memory. Holders with the same key share a count.
 struct HolderKey {
   static constexpr unsigned bits_below_slot = 4;

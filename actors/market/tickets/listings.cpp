@@ -7,7 +7,6 @@
 #include "actors/market/core/codec.hpp"
 #include "actors/runtime/projections/stored_state.hpp"
 #include "actors/runtime/projections/view_page.hpp"
-#include "actors/runtime/shard_map.hpp"
 #include "base/bytes.hpp"
 #include "base/hex.hpp"
 #include "base/text.hpp"
@@ -44,18 +43,6 @@ std::optional<std::vector<OrderId>> live_orders_of(const Journal& journal, const
     if (rows->size() < page_rows) return live;
     query.after = rows->back().key;
   }
-}
-
-std::optional<std::vector<OrderId>> ended_among(const Journal& journal,
-                                                const std::vector<OrderId>& orders) {
-  const ShardMap shards{journal.shard_count()};
-  std::vector<OrderId> ended;
-  for (const OrderId& id : orders) {
-    const auto order = stored_aggregate<Order>(journal, shards.shard_of(id.slot()), id);
-    if (!order) return std::nullopt;
-    if (order->state && order->state->has_ended()) ended.push_back(id);
-  }
-  return ended;
 }
 
 }  // namespace usher

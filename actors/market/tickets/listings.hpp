@@ -24,7 +24,5 @@ namespace usher {
                                                                  const UserId& buyer,
                                                                  Reach reach = Reach::disk,
                                                                  const ShardSet* shards = nullptr);
-// Which of these orders have ended; nullopt: they can't be read.
-[[nodiscard]] std::optional<std::vector<OrderId>> ended_among(const Journal& journal,
-                                                              const std::vector<OrderId>& orders);
+
 }  // namespace usher

@@ -38,6 +38,7 @@
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
 #include "actors/market/wiring/ticket_shop.hpp"
+#include "actors/runtime/door.hpp"
 #include "actors/runtime/queries/log_tail.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/runtime_node.hpp"
@@ -59,10 +60,10 @@ class NodeIds final : public IdSource, public RequestKeys {
   PaymentId new_payment_id(Slot slot) override { return seeded_.new_id<PaymentId>(slot); }
   Task<Seen<RequestKey>> ask(RequestKeyId id, RequestKey::Command command,
                              AskOptions options) override {
-    return ask_aggregate<RequestKey>(door_, id, command, options);
+    return usher::ask<RequestKey>(door_, id, command, options);
   }
   Task<Seen<RequestKey>> get(RequestKeyId id, TimeMs deadline) override {
-    return read_aggregate<RequestKey>(door_, id, deadline);
+    return usher::get<RequestKey>(door_, id, deadline);
   }
 
  private:
@@ -137,6 +138,7 @@ struct Node::Impl {
         mail_limits(system, leaders, parts.mail) {
     define_compiled_lists<OperatorActions, MemberActions, Organisations, ProductionsOf,
                           ModelPlanPiece, VouchersOf, OrdersToBill, DocumentsIn>(queries);
+    define_hold_limits(queries, leaders);
     define_buyer_calls(leaders);
     define_show_calls(leaders);
     gauges.stocks = &stocks;
@@ -233,7 +235,6 @@ struct Node::Impl {
   AdmissionService admission{market, queries, readers, keys};
   const std::unique_ptr<FeedService> feed = make_feed_service(queries.door());
   SubscriptionDoor subscriptions{queries};
-  HoldLimits holds{queries, leaders, reservations};
   LedgerService ledger;
   AudienceService audience{queries, totals};
   IdentityService identity{queries.door()};
@@ -255,7 +256,7 @@ struct Node::Impl {
                 admission,
                 *feed,
                 subscriptions,
-                holds,
+                reservations,
                 ledger,
                 audience,
                 identity,
