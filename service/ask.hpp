@@ -1,5 +1,6 @@
 // An application's requests to its aggregates and its journal, as tasks
-// (actors/runtime/tasks/task.hpp). The door must outlive them.
+// (actors/runtime/tasks/task.hpp). ask() and get() come from the runtime's door_tasks.hpp. The door
+// must outlive the tasks.
 #pragma once
 
 #include <string>
@@ -11,17 +12,6 @@
 #include "actors/runtime/tasks/task.hpp"
 
 namespace usher {
-
-template <class A>
-Task<Seen<A>> ask(Door& door, typename A::Key key, typename A::Command command,
-                  AskOptions options) {
-  return ask_aggregate<A>(door, std::move(key), std::move(command), options);
-}
-
-template <class A>
-Task<Seen<A>> get(Door& door, typename A::Key key, TimeMs deadline) {
-  return read_aggregate<A>(door, std::move(key), deadline);
-}
 
 // Creates an A under a new ID, and gives what was drawn. Short IDs can collide: the journal refuses
 // to create a stream that exists, and another ID is drawn. `as(drawn)` gives the key and the

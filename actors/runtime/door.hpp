@@ -38,8 +38,10 @@ class Door {
   template <class A>
   void ask(typename A::Key key, typename A::Command command, AskOptions options,
            std::optional<typename Hosted<A>::Wait> until, Callback<Seen<A>> done) {
-    if constexpr (requires { all_nodes_read(command); })
+    if constexpr (requires { all_nodes_read(command); }) {
+      omit_new_fields(command);  // also if this node leads, so that every leader decides alike
       if (!all_nodes_read(command)) return done(awaits_upgrade());
+    }
     auto admitted = Compiled<A>::admit(*this, std::move(done));
     if (!admitted) return;
     if (runtime_.gauges.journal_failed.load(std::memory_order_relaxed))
@@ -279,6 +281,15 @@ Task<Seen<A>> Compiled<A>::get(Door& door, KeyTo<A>&& request, TimeMs deadline) 
   return from_callback<Seen<A>>(
       [&door, key = std::move(request.key), deadline](Callback<Seen<A>> done) mutable {
         door.get<A>(std::move(key), deadline, std::move(done));
+      });
+}
+
+// The answer may lack what was committed within the last `lag_ms_max`.
+template <class A>
+Task<Seen<A>> get_recent(Door& door, typename A::Key key, DurationMs lag_ms_max, TimeMs deadline) {
+  return from_callback<Seen<A>>(
+      [&door, key = std::move(key), lag_ms_max, deadline](Callback<Seen<A>> done) mutable {
+        door.get_recent<A>(std::move(key), lag_ms_max, deadline, std::move(done));
       });
 }
 

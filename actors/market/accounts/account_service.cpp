@@ -4,6 +4,7 @@
 #include "actors/market/accounts/address_streams.hpp"
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/list_query.hpp"
+#include "actors/runtime/door.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/routing/forwarding.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
@@ -101,11 +102,11 @@ class Service final : public AccountService {
   }
 
   Task<Seen<Account>> ask(AccountKey id, Account::Command command, AskOptions options) override {
-    return ask_aggregate<Account>(queries_.door(), std::move(id), std::move(command), options);
+    return usher::ask<Account>(queries_.door(), std::move(id), std::move(command), options);
   }
 
   Task<Seen<Account>> get(AccountKey id, TimeMs deadline) override {
-    return read_aggregate<Account>(queries_.door(), std::move(id), deadline);
+    return usher::get<Account>(queries_.door(), std::move(id), deadline);
   }
 
   Task<Seen<Account>> get_recent(AccountKey id, DurationMs lag_ms_max, TimeMs deadline) override {

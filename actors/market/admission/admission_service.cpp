@@ -15,6 +15,7 @@
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/tickets/hidden_listings.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
+#include "actors/runtime/door.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
@@ -155,20 +156,20 @@ Task<StaffLink> AdmissionService::staff_link(std::string token, TimeMs deadline)
   };
   Door& door = queries_.door();
   const auto recent =
-      co_await attempt(read_recent_aggregate<DoorStaff>(door, *id, lag_ms_max, deadline));
+      co_await attempt(usher::get_recent<DoorStaff>(door, *id, lag_ms_max, deadline));
   if (auto link = recent.and_then(find)) co_return link;
   // The link may be newer than this node's copy.
-  const auto current = co_await read_aggregate<DoorStaff>(door, *id, deadline);
+  const auto current = co_await usher::get<DoorStaff>(door, *id, deadline);
   co_return find(current);
 }
 
 Task<Seen<DoorStaff>> AdmissionService::staff(UserId seller, TimeMs deadline) {
-  return read_aggregate<DoorStaff>(queries_.door(), door_staff_of(seller), deadline);
+  return usher::get<DoorStaff>(queries_.door(), door_staff_of(seller), deadline);
 }
 
 Task<Seen<DoorStaff>> AdmissionService::change_staff(DoorStaffId record, DoorStaff::Command command,
                                                      TimeMs deadline) {
-  return ask_aggregate<DoorStaff>(queries_.door(), record, std::move(command), {deadline, {}});
+  return usher::ask<DoorStaff>(queries_.door(), record, std::move(command), {deadline, {}});
 }
 
 Task<Seen<Ticket>> AdmissionService::take_down(TicketId id, TimeMs deadline) {

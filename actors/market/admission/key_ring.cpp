@@ -8,6 +8,7 @@
 #include "actors/market/core/answers.hpp"
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/sealing.hpp"
+#include "actors/runtime/door.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
@@ -88,7 +89,7 @@ Task<Seen<TicketKeys>> KeyRing::get(bool may_be_cached, TimeMs deadline) {
   const bool is_recent = asked_at < expires_;
   lock.unlock();
   if (may_be_cached && is_recent && last.state) co_return last;
-  const auto ring = co_await attempt(read_aggregate<TicketKeys>(queries_.door(), {}, deadline));
+  const auto ring = co_await attempt(usher::get<TicketKeys>(queries_.door(), {}, deadline));
   if (ring) co_return learn(*ring, asked_at + std::chrono::milliseconds{lag_ms_max});
   const Runtime& runtime = queries_.runtime();
   if (std::holds_alternative<Rejection>(ring.error().why)) {
@@ -114,7 +115,7 @@ Task<Seen<TicketKeys>> KeyRing::change(TicketKeys::Command command, TimeMs deadl
   }
   const AskOptions options{deadline, {}};
   const auto ring =
-      co_await ask_aggregate<TicketKeys>(queries_.door(), {}, std::move(command), options);
+      co_await usher::ask<TicketKeys>(queries_.door(), {}, std::move(command), options);
   co_return learn(ring);
 }
 

@@ -36,14 +36,14 @@ bool IdentityService::is_due() {
 Task<IdentityService::Shared> IdentityService::brand(Invocation call) {
   if (!is_due()) co_return known();
   call.step_ms = identity_steps::read_ms_max;
-  const auto identity = co_await attempt(
-      read_recent_aggregate<ShopIdentity>(door_, {}, lag_ms_max / 2, call.deadline()));
+  const auto identity =
+      co_await attempt(usher::get_recent<ShopIdentity>(door_, {}, lag_ms_max / 2, call.deadline()));
   if (identity) co_await attempt(remember(call, *identity));
   co_return known();
 }
 
 Task<ShopIdentity::State> IdentityService::current(Invocation call) {
-  const auto identity = co_await attempt(read_aggregate<ShopIdentity>(door_, {}, call.deadline()));
+  const auto identity = co_await attempt(usher::get<ShopIdentity>(door_, {}, call.deadline()));
   if (identity) co_return *identity->state;
   if (is(identity.error(), Rejection::not_found)) co_return ShopIdentity::State{};
   co_return std::unexpected{identity.error()};
@@ -73,7 +73,7 @@ Task<IdentityService::Shared> IdentityService::remember(Invocation call,
 
 Task<IdentityService::Shared> IdentityService::change(Invocation call,
                                                       ShopIdentity::Command command) {
-  const auto changed = co_await ask_aggregate<ShopIdentity>(door_, {}, command, call.ask_options());
+  const auto changed = co_await usher::ask<ShopIdentity>(door_, {}, command, call.ask_options());
   co_return co_await remember(call, changed);
 }
 
@@ -88,12 +88,12 @@ Task<ShopFileId> IdentityService::store_file(Invocation call, ShopPart part,
                                              std::string bytes) const {
   const auto id = id_from_hash<ShopFileId>(name_of(part), bytes);
   const ShopFile::Command store = ShopFile::Store{{std::move(bytes), part}};
-  co_await ask_aggregate<ShopFile>(door_, id, store, call.ask_options());
+  co_await usher::ask<ShopFile>(door_, id, store, call.ask_options());
   co_return id;
 }
 
 Task<Seen<ShopFile>> IdentityService::get_file(ShopFileId id, TimeMs deadline) const {
-  return read_aggregate<ShopFile>(door_, id, deadline);
+  return usher::get<ShopFile>(door_, id, deadline);
 }
 
 template struct Compiled<ShopIdentity>;

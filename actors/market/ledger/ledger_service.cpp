@@ -10,6 +10,7 @@
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "actors/market/shows/local_time.hpp"
+#include "actors/runtime/door.hpp"
 #include "actors/runtime/replication/replicator.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
 #include "persistence/journal/after_restore.hpp"
@@ -326,13 +327,12 @@ Task<LedgerPart> LedgerService::read(ShardNumber shard, Offset from, LedgerScope
 }
 
 Task<Seen<Seller>> LedgerService::get_payee(UserId payee, TimeMs deadline) const {
-  return read_aggregate<Seller>(queries_.door(), {std::move(payee.text)}, deadline);
+  return usher::get<Seller>(queries_.door(), {std::move(payee.text)}, deadline);
 }
 
 Task<Seen<Seller>> LedgerService::ask_payee(UserId payee, Seller::Command command,
                                             AskOptions options) const {
-  return ask_aggregate<Seller>(queries_.door(), {std::move(payee.text)}, std::move(command),
-                               options);
+  return usher::ask<Seller>(queries_.door(), {std::move(payee.text)}, std::move(command), options);
 }
 
 // A restore marks a treasury that exists. An older backup has none, and only its epochs tell.
@@ -340,7 +340,7 @@ Task<Seen<Treasury>> LedgerService::treasury(TimeMs deadline) const {
   const auto open = [this, deadline](std::optional<TimeMs> backup_end) {
     return ask_treasury(Treasury::Open{started_at_, backup_end}, {deadline, std::nullopt});
   };
-  auto known = co_await attempt(read_aggregate<Treasury>(queries_.door(), the_treasury, deadline));
+  auto known = co_await attempt(usher::get<Treasury>(queries_.door(), the_treasury, deadline));
   if (known && known->state->restored_at == Treasury::undated)
     co_return co_await open(std::nullopt);
   if (known || !is(known.error(), Rejection::not_found)) co_return known;
@@ -357,7 +357,7 @@ Task<Seen<Treasury>> LedgerService::treasury(TimeMs deadline) const {
 
 Task<Seen<Treasury>> LedgerService::ask_treasury(Treasury::Command command,
                                                  AskOptions options) const {
-  return ask_aggregate<Treasury>(queries_.door(), the_treasury, std::move(command), options);
+  return usher::ask<Treasury>(queries_.door(), the_treasury, std::move(command), options);
 }
 
 Task<> LedgerService::note_venue(bool is_venue, AskOptions options) const {

@@ -10,6 +10,7 @@
 #include "actors/market/core/list_query.hpp"
 #include "actors/market/core/rows.hpp"
 #include "actors/market/outbox/mail_hosting.hpp"
+#include "actors/runtime/door.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
 #include "persistence/key_layout.hpp"
@@ -174,7 +175,7 @@ Task<Seen<Mail>> MailOutbox::ask(MailId id, Mail::Command command, AskOptions op
   // A shop without mail keeps none, so the answer has no state.
   if (std::holds_alternative<Mail::Queue>(command) && !queries_.runtime().options.attaches)
     return answered<Seen<Mail>>(Seen<Mail>{});
-  return ask_aggregate<Mail>(queries_.door(), id, std::move(command), options);
+  return usher::ask<Mail>(queries_.door(), id, std::move(command), options);
 }
 
 Task<Page<MailRow>> MailOutbox::next(std::size_t limit, ShardSet shards) const {

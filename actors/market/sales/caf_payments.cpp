@@ -24,6 +24,7 @@
 #include "actors/market/sales/sales.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
+#include "actors/runtime/door.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
@@ -254,16 +255,16 @@ Task<Page<OrderRow>> CafPayments::all_orders(PageRequest page) {
 
 Task<PayoutAccount> CafPayments::payout_account(UserId seller, TimeMs deadline) {
   return pick_account(parts_.gateway.mode(),
-                      read_aggregate<Seller>(queries_.door(), {std::move(seller.text)}, deadline));
+                      usher::get<Seller>(queries_.door(), {std::move(seller.text)}, deadline));
 }
 
 Task<PayoutAccount> CafPayments::record_payout_account(UserId seller, std::string account,
                                                        bool ready, TimeMs deadline) {
   const PaymentMode mode = parts_.gateway.mode();
-  return pick_account(
-      mode, ask_aggregate<Seller>(queries_.door(), {std::move(seller.text)},
-                                  Seller::RecordAccount{{mode, std::move(account), ready}},
-                                  {deadline, std::nullopt}));
+  return pick_account(mode,
+                      usher::ask<Seller>(queries_.door(), {std::move(seller.text)},
+                                         Seller::RecordAccount{{mode, std::move(account), ready}},
+                                         {deadline, std::nullopt}));
 }
 
 Task<> CafPayments::run_paced(GatewayEndpoint endpoint, std::function<bool()> work,

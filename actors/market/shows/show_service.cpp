@@ -14,6 +14,7 @@
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/recent_shows.hpp"
 #include "actors/market/shows/show_hosting.hpp"
+#include "actors/runtime/door.hpp"
 #include "actors/runtime/projections/view_page.hpp"
 #include "actors/runtime/queries/list_query.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
@@ -315,16 +316,16 @@ Task<Seen<Show>> ShowService::ask(ShowId id, Show::Command command, AskOptions o
     edit->notes_move = true;
   }
   if (auto* move = std::get_if<Show::MoveTo>(&command)) move->follows_up = true;
-  return remembering(id, ask_aggregate<Show>(queries_.door(), id, std::move(command), options));
+  return remembering(id, usher::ask<Show>(queries_.door(), id, std::move(command), options));
 }
 
 Task<Seen<Show>> ShowService::get(ShowId id, TimeMs deadline) const {
-  return read_aggregate<Show>(queries_.door(), id, deadline);
+  return usher::get<Show>(queries_.door(), id, deadline);
 }
 
 Task<Seen<Show>> ShowService::get_recent(ShowId id, TimeMs deadline) const {
   auto show = co_await attempt(
-      read_recent_aggregate<Show>(queries_.door(), id, RecentShows::age_ms_max, deadline));
+      usher::get_recent<Show>(queries_.door(), id, RecentShows::age_ms_max, deadline));
   if (show && show->state->stage == Show::Stage::published) co_return show;
   co_return co_await get(id, deadline);
 }
@@ -371,11 +372,9 @@ Task<Page<ShowRow>> ShowService::shows_of(UserId seller, PageRequest page) const
 }
 
 Task<Page<ShowRow>> ShowService::oldest_shows_of(UserId seller, std::size_t limit) const {
-  const show_query::OldestOfSeller query{seller, {limit, {}, seller.text}};
-  if (all_nodes_read_release_0_6()) co_return co_await read_list(queries_, readers_, query);
-  auto newest = co_await shows_of(seller, query.page);
-  std::ranges::reverse(newest.rows);
-  co_return newest;
+  PageRequest page{limit, {}, seller.text};
+  return read_list(queries_, readers_,
+                   show_query::OldestOfSeller{std::move(seller), std::move(page)});
 }
 
 Task<Page<ShowRow>> ShowService::dates_of(DateFilter filter, PageRequest page) const {

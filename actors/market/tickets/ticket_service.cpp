@@ -7,6 +7,7 @@
 #include "actors/market/search/list_readers.hpp"
 #include "actors/market/tickets/buyer_limit.hpp"
 #include "actors/market/tickets/listings.hpp"
+#include "actors/runtime/door.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
 #include "base/text.hpp"
@@ -81,14 +82,14 @@ class Service final : public TicketService {
   Task<Seen<Ticket>> ask(TicketId id, Ticket::Command command, AskOptions options) override {
     auto* reserve = std::get_if<Ticket::Reserve>(&command);
     if (!reserve || !reservations_.limits_reservations())
-      return ask_aggregate<Ticket>(queries_.door(), id, std::move(command), options);
+      return usher::ask<Ticket>(queries_.door(), id, std::move(command), options);
     return from_callback<Seen<Ticket>>([this, id, reservation = std::move(*reserve),
                                         options](Callback<Seen<Ticket>> done) mutable {
       reservations_.reserve(id, std::move(reservation), options, std::move(done));
     });
   }
   Task<Seen<Ticket>> get(TicketId id, TimeMs deadline) override {
-    return read_aggregate<Ticket>(queries_.door(), id, deadline);
+    return usher::get<Ticket>(queries_.door(), id, deadline);
   }
   std::optional<Seen<Ticket>> peek(const TicketId& id) const override {
     return queries_.door().peek<Ticket>(id);

@@ -10,6 +10,7 @@
 #include "actors/market/events/delivery/subscription_hosting.hpp"
 #include "actors/market/events/delivery/subscription_lists.hpp"
 #include "actors/market/events/delivery/subscription_row_format.hpp"
+#include "actors/runtime/door.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
 
@@ -81,27 +82,24 @@ const WebhookOptions& SubscriptionDoor::webhooks() const {
 
 Task<Seen<Subscription>> SubscriptionDoor::ask(SubscriptionId id, Subscription::Command command,
                                                AskOptions options) {
-  // During a rolling upgrade a webhook is stored without its creator, instead of being refused.
-  if (auto* put = std::get_if<Subscription::Put>(&command); put && !all_nodes_read_release_0_6())
-    put->definition.put_by.reset();
-  return ask_aggregate<Subscription>(door_, std::move(id), std::move(command), options);
+  return usher::ask<Subscription>(door_, std::move(id), std::move(command), options);
 }
 Task<Seen<Delivery>> SubscriptionDoor::ask(SubscriptionId id, Delivery::Command command,
                                            AskOptions options) {
-  return ask_aggregate<Delivery>(door_, std::move(id), std::move(command), options);
+  return usher::ask<Delivery>(door_, std::move(id), std::move(command), options);
 }
 Task<Seen<ServiceToken>> SubscriptionDoor::ask(TokenId id, ServiceToken::Command command,
                                                AskOptions options) {
-  return ask_aggregate<ServiceToken>(door_, id, std::move(command), options);
+  return usher::ask<ServiceToken>(door_, id, std::move(command), options);
 }
 Task<Seen<Subscription>> SubscriptionDoor::get(SubscriptionId id, TimeMs deadline) {
-  auto subscription = co_await read_aggregate<Subscription>(door_, std::move(id), deadline);
+  auto subscription = co_await usher::get<Subscription>(door_, std::move(id), deadline);
   // One that was deleted is not there, though its name remembers its generations.
   if (subscription.state->is_deleted) co_return rejected_as(Rejection::not_found);
   co_return subscription;
 }
 Task<Seen<ServiceToken>> SubscriptionDoor::get(TokenId id, TimeMs deadline) {
-  return read_aggregate<ServiceToken>(door_, id, deadline);
+  return usher::get<ServiceToken>(door_, id, deadline);
 }
 
 // A subscription's backlog spans all shards, including those that its replica does not hold.

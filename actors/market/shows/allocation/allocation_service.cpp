@@ -9,6 +9,7 @@
 #include "actors/market/core/rows.hpp"
 #include "actors/market/ledger/totals/running_totals.hpp"
 #include "actors/market/shows/allocation/allocator_hosting.hpp"
+#include "actors/runtime/door.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
@@ -96,13 +97,11 @@ AllocationService::AllocationService(RemoteQueries& queries, std::size_t live_or
 Task<Seen<Allocator>> AllocationService::allocate(ShowId show, Allocator::Command command,
                                                   TimeMs deadline) const {
   if (auto* hold = std::get_if<Allocator::Hold>(&command)) {
-    // Orders go on during an upgrade.
-    if (hold->test_mode && !all_nodes_read(command)) hold->test_mode.reset();
     hold->live_orders_max = live_orders_max_;
     if (unpaid_places_max_ != 0) hold->unpaid_places_max = unpaid_places_max_;
   }
-  return ask_aggregate<Allocator>(queries_.door(), {show}, std::move(command),
-                                  {deadline, std::nullopt});
+  return usher::ask<Allocator>(queries_.door(), {show}, std::move(command),
+                               {deadline, std::nullopt});
 }
 
 Task<std::vector<ShowId>> AllocationService::sold_out_among(std::vector<ShowId> shows) const {

@@ -7,6 +7,7 @@
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "actors/market/shows/waiting_room/room_host.hpp"
+#include "actors/runtime/door.hpp"
 #include "actors/runtime/tasks/door_tasks.hpp"
 
 namespace usher {
@@ -57,7 +58,7 @@ auto WaitingRooms::enter(Invocation call, ShowId id, WaitingRoom::Action action,
                                      standing.is_unproved()};
   if (action != WaitingRoom::Action::finish) visited.key = place_key(options_.token_key, visitor);
   if (!token.empty()) command.claimed = read_place_token(visited.key, token, now);
-  const auto reply = co_await ask_aggregate<WaitingRoom>(door_, room, command, call.ask_options());
+  const auto reply = co_await usher::ask<WaitingRoom>(door_, room, command, call.ask_options());
   visited.room = reply.state;
   co_return visited;
 }
