@@ -18,13 +18,13 @@ std::optional<OrganisationId> organisation_id_of(const UserId& seller) {
 
 }  // namespace
 
-Task<Seen<Organisation>> read_organisation(const Invocation& call, const UserId& seller) {
+Task<Seen<Organisation>> read_organisation(Invocation call, UserId seller) {
   const auto id = organisation_id_of(seller);
   if (!id) return answered<Seen<Organisation>>(rejected_as(Rejection::not_found));
   return call.market.get<Organisation>(*id, call.deadline());
 }
 
-Task<Seen<Organisation>> change_organisation(const Invocation& call, const UserId& seller,
+Task<Seen<Organisation>> change_organisation(Invocation call, UserId seller,
                                              Organisation::Command command,
                                              std::optional<Version> if_version) {
   const auto id = organisation_id_of(seller);

@@ -12,8 +12,8 @@ namespace usher {
 using OrganisationRow = AggregateRow<Organisation>;
 
 // A seller without a record is rejected as not_found.
-Task<Seen<Organisation>> read_organisation(const Invocation& call, const UserId& seller);
-Task<Seen<Organisation>> change_organisation(const Invocation& call, const UserId& seller,
+Task<Seen<Organisation>> read_organisation(Invocation call, UserId seller);
+Task<Seen<Organisation>> change_organisation(Invocation call, UserId seller,
                                              Organisation::Command command,
                                              std::optional<Version> if_version = {});
 

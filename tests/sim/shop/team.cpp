@@ -22,17 +22,9 @@ const std::map<Action, std::set<MemberRole>> granted_roles{
     {Action::admit, {MemberRole::manager, MemberRole::box_office, MemberRole::door}},
     {Action::manage_payouts, {}}};
 
-Task<Seen<Organisation>> read_record(Invocation call, UserId seller) {
-  return read_organisation(call, seller);
-}
-
-Task<Seen<Organisation>> change_record(Invocation call, UserId seller,
-                                       Organisation::Command command) {
-  return change_organisation(call, seller, std::move(command));
-}
-
 Task<Seen<Organisation>> tell_team(Shop& shop, const UserId& by, Organisation::Command command) {
-  return shop.client.call(by, change_record, shop.people[0].id, std::move(command));
+  return shop.client.call(by, change_organisation, shop.people[0].id, std::move(command),
+                          std::nullopt);
 }
 
 // A repeated removal is rejected, so the record says what has happened.
@@ -42,7 +34,7 @@ Story change_member(Shop& shop, UserId member) {
   Organisation::Command command = Organisation::SetRole{owner, member, role};
   if (shop.dice.one_in(4)) command = Organisation::Remove{owner, member};
   co_await attempt(tell_team(shop, owner, command));
-  const auto team = co_await attempt(shop.client.call(owner, read_record, owner));
+  const auto team = co_await attempt(shop.client.call(owner, read_organisation, owner));
   const Organisation::Member* now = team.value().state->member(member);
   if (now)
     shop.team.roles[member] = now->role;
@@ -101,7 +93,7 @@ Story work_in_team(Shop& shop) {
 
 Story compare_team(Shop& shop) {
   const auto team =
-      co_await attempt(shop.client.call(the_operator, read_record, shop.people[0].id));
+      co_await attempt(shop.client.call(the_operator, read_organisation, shop.people[0].id));
   const Organisation::State& state = *team.value().state;
   shop.expect(!state.is_blocked(), "roles", "the organisation is still blocked");
   for (const auto& [user, role] : shop.team.roles)
