@@ -230,8 +230,7 @@ Reply move_all(Show::Stage stage, Context& context, const Request& request, cons
 // GET /api/productions/mine?limit&after  ->  200 | 400 | 401 | 403 | 410 | 503
 Reply list_mine(Context& context, const Request& request, const UserId& seller,
                 const Paging& paging) {
-  ProductionsOf query{seller, paging.wanted};
-  query.page.limit = std::min(query.page.limit, ProductionsOf::rows_max);
+  auto query = ProductionsOf::bounded(seller, paging.wanted);
   const auto page = co_await page_from(context.market.list(std::move(query)));
   const auto write = [](JsonWriter& json, const ProductionRow& row) {
     write_production_summary(json, row.id, row.state);

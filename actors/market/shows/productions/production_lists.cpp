@@ -1,5 +1,6 @@
 #include "actors/market/shows/productions/production_lists.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "actors/market/core/list_query.hpp"
@@ -9,6 +10,11 @@
 
 namespace usher {
 
+ProductionsOf ProductionsOf::bounded(UserId seller, PageRequest wanted) {
+  constexpr std::size_t rows_max = 50;
+  wanted.limit = std::min(wanted.limit, rows_max);
+  return {std::move(seller), std::move(wanted)};
+}
 ListPlan ProductionsOf::plan(const Runtime& runtime) const {
   return paged(runtime.lists, page, keys_descending);
 }

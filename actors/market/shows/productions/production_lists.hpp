@@ -16,10 +16,11 @@ using ProductionRow = AggregateRow<Production>;
 struct ProductionsOf {
   static constexpr std::uint16_t id = QueryNumber::productions_of_seller;
   using Item = ProductionRow;
-  static constexpr std::size_t rows_max = 50;  // of a page, because a row can have 100 KB
   UserId seller;
   PageRequest page;
 
+  // The query for `wanted`, with at most 50 rows, because a row can have 100 KB.
+  [[nodiscard]] static ProductionsOf bounded(UserId seller, PageRequest wanted);
   [[nodiscard]] ListPlan plan(const Runtime& runtime) const;
   [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const;
 };
