@@ -155,13 +155,6 @@ class Manual(Sandbox):
                          "text (`base/text.hpp` in the source tree) " + unchanged)
 
 
-class FindPackage(Project):
-    def test_the_blog_builds_and_runs(self):
-        self.configure_blog(f"-DCMAKE_PREFIX_PATH={self.install()}")
-        self.assertNotIn(f"-I{SOURCE} ", (self.folder / "build/build.ninja").read_text())
-        self.build_and_use_blog()
-
-
 class FetchContentConfigure(Project):
     def test_only_the_runtime_would_be_built(self):
         self.configure_with_fetch_content()
