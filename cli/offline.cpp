@@ -48,8 +48,8 @@ std::string utc(std::int64_t seconds) {
 }
 
 std::string text_of(const BackupInfo& info) {
-  return "backup " + std::to_string(info.number) + " of " + utc(info.taken_s) + ", " +
-         grouped(info.records) + " events";
+  return std::format("backup {} of {}, {} events", info.number, utc(info.taken_s),
+                     grouped(info.records));
 }
 
 // Tells whose backups lie in one folder.
@@ -95,14 +95,13 @@ std::string as_text(const VerifyReport& report, const Replay::Tally& counts,
                     std::size_t unknown_buyers) {
   std::string notes;
   if (counts.unerasable_accounts > 0)
-    notes += ", " + std::to_string(counts.unerasable_accounts) + " of them not erasable";
-  if (unknown_buyers > 0) notes += ", " + std::to_string(unknown_buyers) + " buyers without one";
-  return text_of(report, counts,
-                 std::to_string(counts.tickets) + " tickets, " + std::to_string(counts.orders) +
-                     " orders (" + std::to_string(counts.live_orders) + " live, " +
-                     std::to_string(counts.complete_orders) + " complete, " +
-                     std::to_string(counts.cancelled_orders) + " cancelled), " +
-                     std::to_string(counts.accounts) + " accounts" + notes);
+    notes += std::format(", {} of them not erasable", counts.unerasable_accounts);
+  if (unknown_buyers > 0) notes += std::format(", {} buyers without one", unknown_buyers);
+  return text_of(
+      report, counts,
+      std::format("{} tickets, {} orders ({} live, {} complete, {} cancelled), {} accounts{}",
+                  counts.tickets, counts.orders, counts.live_orders, counts.complete_orders,
+                  counts.cancelled_orders, counts.accounts, notes));
 }
 
 // About what a copy of the store takes; what is in its log is little beside it.
@@ -224,10 +223,10 @@ int rebuild_in_shards(const std::filesystem::path& data, std::uint16_t shards,
       return fail(copied.error());
   }
   if (const auto moved = (*place)->move_up(); !moved) return fail(moved.error());
-  return print_only("wrote " + grouped((*journal)->feed_end()) + " events in " +
-                    std::to_string(shards) + " shards to " + to.string() +
-                    ", and verified them; start a node there with " +
-                    "journal.shard_count = " + std::to_string(shards) + "\n");
+  return print_only(
+      std::format("wrote {} events in {} shards to {}, and verified them; start a node there with "
+                  "journal.shard_count = {}\n",
+                  grouped((*journal)->feed_end()), shards, to.string(), shards));
 }
 
 int backup(const std::filesystem::path& data, const std::filesystem::path& backups,
@@ -254,8 +253,7 @@ int backup(const std::filesystem::path& data, const std::filesystem::path& backu
     text += "backups do not contain the session key: save " + (data / "jwt_key").string() +
             " separately, or a restore invalidates all sessions\n";
   for (const auto number : done->removed)
-    text += "removed backup " + std::to_string(number) + ": " + std::to_string(kept_max) +
-            " newer ones are kept\n";
+    text += std::format("removed backup {}: {} newer ones are kept\n", number, kept_max);
   for (const auto& spared : done->spared)
     text += "kept " + text_of(spared) +
             ": it holds more events than any newer backup. Delete it with `usher backup remove`\n";
@@ -295,11 +293,12 @@ int remove_backup(const std::filesystem::path& backups, std::uint32_t number) {
   if (!found) return fail(found.error());
   if (std::none_of(found->begin(), found->end(),
                    [number](const BackupInfo& info) { return info.number == number; }))
-    return fail("there is no backup " + std::to_string(number) + " in " + backups.string() +
-                "; `usher backup list` shows the available backups");
+    return fail(
+        std::format("there is no backup {} in {}; `usher backup list` shows the available backups",
+                    number, backups.string()));
   const auto removed = RocksdbStore::remove_backup(backups, number);
   if (!removed) return fail(removed.error());
-  return print_only("removed backup " + std::to_string(number) + " of " + backups.string() + "\n");
+  return print_only(std::format("removed backup {} of {}\n", number, backups.string()));
 }
 
 int restore(const std::filesystem::path& backups, const std::filesystem::path& data,
@@ -317,8 +316,8 @@ int restore(const std::filesystem::path& backups, const std::filesystem::path& d
   const auto all = RocksdbStore::backups_in(backups);
   for (const auto& each : all.value_or(std::vector<BackupInfo>{}))
     if (each.origin == done->origin && each.records > done->records)
-      text += text_of(each) + ", holds more events: --backup " + std::to_string(each.number) +
-              " restores that one\n";
+      text += std::format("{}, holds more events: --backup {} restores that one\n", text_of(each),
+                          each.number);
   return print_only(text);
 }
 

@@ -2,6 +2,7 @@
 
 #include <cstdio>
 #include <cstdlib>
+#include <format>
 #include <limits>
 #include <utility>
 
@@ -74,8 +75,8 @@ void Solo::work_off(std::string_view operations) {
     }
     Group* group = find(nr);
     if (!group)
-      fail("operation " + std::to_string(static_cast<int>(operation)) + " on group " +
-           std::to_string(nr) + ", which is not open");
+      fail(std::format("operation {} on group {}, which is not open", static_cast<int>(operation),
+                       nr));
     switch (operation) {
       case Operation::tick:
       case Operation::campaign:
@@ -95,7 +96,7 @@ void Solo::work_off(std::string_view operations) {
         answer(*group, false, 0);
         break;
       case Operation::synced:
-        if (!group->is_out) fail("group " + std::to_string(nr) + ": synced, but no ready is out");
+        if (!group->is_out) fail(std::format("group {}: synced, but no ready is out", nr));
         group->is_out = false;
         group->synced = group->given;
         touch(*group);
@@ -123,7 +124,7 @@ void Solo::work_off(std::string_view operations) {
       case Operation::late:
         break;
       default:
-        fail("unknown operation " + std::to_string(static_cast<int>(operation)));
+        fail(std::format("unknown operation {}", static_cast<int>(operation)));
     }
   }
   if (!in.ok()) fail("operations that end too early");
@@ -137,7 +138,7 @@ void Solo::open(GroupNr nr, ByteReader& in) {
   opening.commit = in.get<Index>();
   in.get_base(opening.base);
   in.get_span(opening.log, std::numeric_limits<std::uint64_t>::max());
-  const std::string name = "group " + std::to_string(nr);
+  const std::string name = std::format("group {}", nr);
   if (nr == every_group || find(nr)) fail(name + " is open, or stands for all");
   if (!in.ok() || (!opening.log.empty() && opening.log.first != opening.base.index + 1))
     fail(name + ": a log that does not begin behind its base");

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 
 #include <cerrno>
+#include <format>
 
 #include "persistence/wal/dropped_shards.hpp"
 
@@ -22,17 +23,14 @@ std::string text_of(const VerifyReport& report, const ReplayCounts& counts,
   std::string text;
   for (const auto& finding : report.findings) text += text_of(finding) + "\n";
   text += report.is_clean() ? "clean: " : "NOT CLEAN: ";
-  text += std::to_string(report.records) + " records in " + std::to_string(report.held.size()) +
-          " shards; " + counted + ", ";
-  text +=
-      std::to_string(counts.reminders) + " reminders, " + std::to_string(counts.rows) + " rows\n";
+  text += std::format("{} records in {} shards; {}, ", report.records, report.held.size(), counted);
+  text += std::format("{} reminders, {} rows\n", counts.reminders, counts.rows);
   if (report.held.size() < report.shard_count)
-    text += "of " + std::to_string(report.shard_count) + " shards, this node holds " +
-            shard_ranges(report.held) + "; verify the others on their nodes\n";
+    text += std::format("of {} shards, this node holds {}; verify the others on their nodes\n",
+                        report.shard_count, shard_ranges(report.held));
   if (const auto& replicas = report.replicas)
-    text += "both replicas have " + std::to_string(replicas->alike) + " records; " +
-            std::to_string(replicas->only_here) + " more are here, " +
-            std::to_string(replicas->only_there) + " more there\n";
+    text += std::format("both replicas have {} records; {} more are here, {} more there\n",
+                        replicas->alike, replicas->only_here, replicas->only_there);
   return text;
 }
 

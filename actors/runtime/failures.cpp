@@ -1,5 +1,7 @@
 #include "actors/runtime/failures.hpp"
 
+#include <format>
+
 namespace usher {
 
 const char* words_of(const std::exception_ptr& error) noexcept {
@@ -31,9 +33,10 @@ void note_failure(const Runtime& runtime, const char* who,
 void note_unreadable(const Runtime& runtime, ShardNumber shard) {
   runtime.gauges.failures.fetch_add(1, std::memory_order_relaxed);
   if (!runtime.log) return;
-  runtime.log("an aggregate of shard " + std::to_string(shard) +
-              " refuses all requests: its events are damaged or were written by a newer version; "
-              "`usher verify` lists them");
+  runtime.log(
+      std::format("an aggregate of shard {} refuses all requests: its events are damaged or were "
+                  "written by a newer version; `usher verify` lists them",
+                  shard));
 }
 
 }  // namespace usher

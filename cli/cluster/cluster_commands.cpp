@@ -1,6 +1,7 @@
 // `usher cluster ...`: what an operator sees of a running cluster, and what he changes.
 #include <algorithm>
 #include <chrono>
+#include <format>
 #include <functional>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -37,7 +38,7 @@ std::string text_of_node(const Json& node, const Json& status) {
   if (node.at("behind") != 0)
     text += ", " + node.at("behind").dump() + (is_placed ? " records behind" : " entries behind");
   if (const int version = node.value("version", 0); version > status.value("version", 0))
-    text += ", supports protocol version " + std::to_string(version);
+    text += std::format(", supports protocol version {}", version);
   text += "\n";
   const Json others = node.value("otherSettings", Json::object());
   for (const auto& [name, value] : others.items())
@@ -72,8 +73,8 @@ std::string text_of_placement(const Json& status) {
   for (std::size_t first = 0, last = 0; last < shards.size(); ++last) {
     const std::string nodes = replica_set_text(shards[last]);
     if (last + 1 < shards.size() && replica_set_text(shards[last + 1]) == nodes) continue;
-    text += (first == last ? "  shard " : "  shards " + std::to_string(first) + "-") +
-            std::to_string(last) + ": " + nodes + "\n";
+    text += first == last ? std::format("  shard {}: {}\n", last, nodes)
+                          : std::format("  shards {}-{}: {}\n", first, last, nodes);
     first = last + 1;
   }
   if (const auto count = status.at("shardsUnderReplicated").dump(); count != "0")
@@ -206,7 +207,7 @@ Answer post(const Changing& changing, const std::string& path, const Json& body 
                          body.dump(-1, ' ', false, Json::error_handler_t::replace));
 }
 
-std::string path_of(std::uint16_t node) { return "/nodes/" + std::to_string(node); }
+std::string path_of(std::uint16_t node) { return std::format("/nodes/{}", node); }
 
 }  // namespace
 
@@ -260,8 +261,10 @@ int remove_node(const Changing& changing, std::uint16_t number) {
   // That it answers no longer may as well be a crash, with its votes still needed.
   if (changing.wait_ms_max > 0)
     if (const auto seen = look_at_cluster(changing.node); seen && seen->asked == number)
-      return fail("nothing was changed: node " + std::to_string(number) +
-                  " cannot confirm its own removal. With --wait, pass another node as --node");
+      return fail(
+          std::format("nothing was changed: node {} cannot confirm its own removal. With --wait, "
+                      "pass another node as --node",
+                      number));
   return report(changing, delete_of_cluster(changing.node, path_of(number)), Goal::Kind::gone,
                 [&](const Json& answer) {
                   const auto seen = look_at_cluster(changing.node);

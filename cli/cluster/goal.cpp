@@ -1,12 +1,13 @@
 #include "cli/cluster/goal.hpp"
 
 #include <algorithm>
+#include <format>
 
 namespace usher::cli {
 namespace {
 
 std::string some_of(std::uint64_t some, std::uint64_t all) {
-  return std::to_string(some) + " of " + std::to_string(all);
+  return std::format("{} of {}", some, all);
 }
 
 std::string left_to_balance(const ClusterSeen& seen) {

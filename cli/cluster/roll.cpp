@@ -8,6 +8,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstring>
+#include <format>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <thread>
@@ -61,8 +62,8 @@ std::string run_program(std::vector<std::string> words, int output, Steady::time
     std::this_thread::sleep_for(milliseconds{20});
   }
   if (WIFEXITED(status) && WEXITSTATUS(status) == 0) return {};
-  return WIFEXITED(status) ? "the command exited with status " + std::to_string(WEXITSTATUS(status))
-                           : "the command was killed by signal " + std::to_string(WTERMSIG(status));
+  return WIFEXITED(status) ? std::format("the command exited with status {}", WEXITSTATUS(status))
+                           : std::format("the command was killed by signal {}", WTERMSIG(status));
 }
 
 class Roll {
@@ -72,8 +73,7 @@ class Roll {
   int run() {
     if (!look()) return refuse(complaint_);
     if (!next_from(rolling_.from))
-      return refuse("--from " + std::to_string(rolling_.from) +
-                    ": no node has this or a higher number");
+      return refuse(std::format("--from {}: no node has this or a higher number", rolling_.from));
     if (seen_.nodes.size() < 3)
       say("warning: with fewer than three nodes, each restart interrupts the service\n");
     say("checking that a node can be stopped safely\n");
@@ -107,7 +107,7 @@ class Roll {
     if (restarted)
       for (const NodeSeen& node : seen_.nodes)
         if (node.number == restarted->number && node.starts == restarted->starts)
-          return "node " + std::to_string(node.number) + " has not restarted yet";
+          return std::format("node {} has not restarted yet", node.number);
     return wholeness_.missing(seen_);
   }
 
@@ -131,7 +131,7 @@ class Roll {
   bool restart(const NodeSeen& node) {
     const auto begun = Steady::now();
     const auto deadline = begun + milliseconds{rolling_.wait_ms_max};
-    const std::string name = "node " + std::to_string(node.number);
+    const std::string name = std::format("node {}", node.number);
     std::vector<std::string> words;
     std::string line;
     for (const auto& word : rolling_.command) {
@@ -145,14 +145,14 @@ class Roll {
     wholeness_ = {};
     if (!complaint_.empty() || !wait_until_whole(deadline, &node)) return false;
     if (const auto other = started_again(whole_, seen_, node.number); other != 0) {
-      complaint_ = "node " + std::to_string(other) +
-                   " restarted unexpectedly: it crashed, or another restart is in progress";
+      complaint_ = std::format(
+          "node {} restarted unexpectedly: it crashed, or another restart is in progress", other);
       return false;
     }
     whole_ = seen_;
     const auto took = std::chrono::duration_cast<std::chrono::seconds>(Steady::now() - begun);
     restarted_.push_back({{"node", node.number}, {"seconds", took.count()}});
-    say("  restarted and caught up after " + std::to_string(took.count()) + " s\n");
+    say(std::format("  restarted and caught up after {} s\n", took.count()));
     return true;
   }
 
@@ -163,7 +163,7 @@ class Roll {
 
   int give_up(std::uint64_t node, const std::string& why) {
     report({{"done", false}, {"error", why}, {"from", node}});
-    return out_.finish(fail(why + ". Fix this, then resume with: --from " + std::to_string(node)));
+    return out_.finish(fail(std::format("{}. Fix this, then resume with: --from {}", why, node)));
   }
 
   void report(Json end) {

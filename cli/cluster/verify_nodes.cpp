@@ -1,6 +1,7 @@
 // `usher cluster verify`: whether the nodes hold the same records, while they run and take more.
 // What is there of a shard never changes, so as many as all have are compared, by their hashes.
 #include <algorithm>
+#include <format>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
@@ -78,8 +79,7 @@ std::optional<Holder> holder_at(const std::string& node) {
 
 std::optional<Piece> piece_of(const Holder& holder, std::size_t shard, std::uint64_t from,
                               std::uint64_t until) {
-  const std::string path =
-      "/" + std::to_string(shard) + "/" + std::to_string(from) + "/" + std::to_string(until);
+  const std::string path = std::format("/{}/{}/{}", shard, from, until);
   return read_records(holder.address, path, [](const Json& answer) {
     return Piece{answer.at("until"), answer.at("hash")};
   });
@@ -183,23 +183,20 @@ bool are_of_one_cluster(const std::vector<Holder>& holders) {
 std::string text_of(const Comparison& comparison, bool is_clean) {
   const auto& [nodes, compared, not_on_all, differences, is_partial, uncompared] = comparison;
   if (is_clean && is_partial)
-    return "the replicas on " + std::to_string(nodes) + " nodes hold the same " +
-           std::to_string(compared) + " records" +
-           (not_on_all == 0 ? ""
-                            : "; " + std::to_string(not_on_all) + " were not on all replicas yet") +
-           "\n";
+    return std::format(
+        "the replicas on {} nodes hold the same {} records{}\n", nodes, compared,
+        not_on_all == 0 ? "" : std::format("; {} were not on all replicas yet", not_on_all));
   if (is_clean)
-    return std::to_string(nodes) + " nodes hold the same " + std::to_string(compared) + " records" +
-           (not_on_all == 0 ? ""
-                            : "; " + std::to_string(not_on_all) + " were not on all nodes yet") +
-           "\n";
+    return std::format(
+        "{} nodes hold the same {} records{}\n", nodes, compared,
+        not_on_all == 0 ? "" : std::format("; {} were not on all nodes yet", not_on_all));
   std::string text;
   if (!uncompared.empty())
     text += "shards " + shard_ranges(uncompared) +
             " were not compared, because fewer than two of these nodes hold them: list all nodes\n";
   for (const auto& [shard, one, other, offset] : differences)
-    text += "shard " + std::to_string(shard) + ": " + name_of(one) + " and " + name_of(other) +
-            " hold different records from offset " + std::to_string(offset) + " on\n";
+    text += std::format("shard {}: {} and {} hold different records from offset {} on\n", shard,
+                        name_of(one), name_of(other), offset);
   return text;
 }
 

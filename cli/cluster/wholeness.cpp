@@ -13,23 +13,21 @@ namespace {
 std::string not_there(const ClusterSeen& seen) {
   if (!seen.broken_links.empty()) return broken_links_text(seen);
   for (const NodeSeen& node : seen.nodes) {
-    const std::string name = "node " + std::to_string(node.number);
+    const std::string name = std::format("node {}", node.number);
     if (node.state == "leaving") return name + " is leaving";
     if (!node.is_connected) return name + " is not connected";
     if (node.starts == 0) return name + " has not reported its state yet";
     if (!seen.is_placed && node.state != "learner" && node.votes_in < seen.shards)
-      return name + " votes in " + std::to_string(node.votes_in) + " of " +
-             std::to_string(seen.shards) + " shards";
+      return std::format("{} votes in {} of {} shards", name, node.votes_in, seen.shards);
   }
-  if (seen.without_leader > 0)
-    return std::to_string(seen.without_leader) + " shards have no leader";
+  if (seen.without_leader > 0) return std::format("{} shards have no leader", seen.without_leader);
   return {};
 }
 
 std::string missing_replicas(const ClusterSeen& seen) {
   if (seen.moving > 0) return moves_text(seen);
   if (seen.under_replicated > 0)
-    return std::to_string(seen.under_replicated) + " shards are under-replicated";
+    return std::format("{} shards are under-replicated", seen.under_replicated);
   for (const NodeSeen& node : seen.nodes)
     if (node.behind > 0) return std::format("node {} lacks {} records", node.number, node.behind);
   return {};
@@ -73,8 +71,7 @@ std::string broken_links_text(const ClusterSeen& seen, std::uint64_t node) {
   for (const auto& [low, high] : seen.broken_links) {
     if (node != 0 && node != low && node != high) continue;
     if (!text.empty()) text += "; ";
-    text += "the link between node " + std::to_string(low) + " and node " + std::to_string(high) +
-            " is down";
+    text += std::format("the link between node {} and node {} is down", low, high);
   }
   return text;
 }
@@ -87,8 +84,9 @@ std::string removal_blockers_text(const ClusterSeen& seen, std::uint64_t node) {
     if (!other.is_connected && std::ranges::count(leaving->waiting_for, other.number) > 0)
       names += (names.empty() ? "node " : ", node ") + std::to_string(other.number);
   if (names.empty()) return {};
-  return "the removal of node " + std::to_string(node) + " needs confirmation from " + names +
-         " (not connected): start or remove " + names;
+  return std::format(
+      "the removal of node {} needs confirmation from {} (not connected): start or remove {}", node,
+      names, names);
 }
 
 std::string moves_text(const ClusterSeen& seen) {
@@ -99,12 +97,12 @@ std::string moves_text(const ClusterSeen& seen) {
     records += node.behind;
     if (node.is_connected) surplus += node.holds - std::min(node.holds, node.assigned);
     if (!node.is_connected && node.assigned > 0)
-      absent += "; node " + std::to_string(node.number) + " is not connected";
+      absent += std::format("; node {} is not connected", node.number);
   }
   if (seen.moving > 0)
-    return std::to_string(seen.moving) + " of " + std::to_string(seen.shards) +
-           " shards are moving, " + std::to_string(records) + " records left to copy" + absent;
-  return surplus == 0 ? "" : std::to_string(surplus) + " old replicas are left to delete" + absent;
+    return std::format("{} of {} shards are moving, {} records left to copy{}", seen.moving,
+                       seen.shards, records, absent);
+  return surplus == 0 ? "" : std::format("{} old replicas are left to delete{}", surplus, absent);
 }
 
 std::string host_of(const std::string& address) {
@@ -124,8 +122,7 @@ std::string Wholeness::missing(const ClusterSeen& seen) {
   const std::uint64_t wanted = most_applied_.size() < looks ? most : most_applied_.front();
   for (const NodeSeen& node : seen.nodes)
     if (node.applied < wanted)
-      return "node " + std::to_string(node.number) + " lacks " +
-             std::to_string(wanted - node.applied) + " log entries";
+      return std::format("node {} lacks {} log entries", node.number, wanted - node.applied);
   return {};
 }
 

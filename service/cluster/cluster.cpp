@@ -290,7 +290,7 @@ std::vector<ClusterFault> faults_of(const ClusterOptions& cluster, const fs::pat
   }
   const auto nodes = cluster.first_nodes.size();
   if (nodes > nodes_max)
-    faults.push_back({"first_nodes", std::to_string(nodes) + " nodes", "at most 9"});
+    faults.push_back({"first_nodes", std::format("{} nodes", nodes), "at most 9"});
   if (std::set<std::string>{cluster.first_nodes.begin(), cluster.first_nodes.end()}.size() != nodes)
     faults.push_back({"first_nodes", cluster.first_nodes.front() + ", ...",
                       "each address may appear only once"});

@@ -69,7 +69,7 @@ std::optional<std::string> ClusterPart::not_ready_because(const Runtime& runtime
   // balancer would help nobody.
   if (joined_->whole.load() == now) return std::nullopt;
   if (missing > (serves_a_part ? down : 0))
-    return std::to_string(missing) + " shards have no leader yet";
+    return std::format("{} shards have no leader yet", missing);
   if (!joined_->is_asked.exchange(true)) catch_up(runtime, now);
   return "This node is still catching up with its peers";
 }

@@ -1,6 +1,7 @@
 #include "service/cluster/salvage.hpp"
 
 #include <algorithm>
+#include <format>
 #include <vector>
 
 #include "actors/runtime/replication/replica_export.hpp"
@@ -25,10 +26,11 @@ std::expected<void, std::string> check_same_history(const Journal& backup,
     const auto theirs = read_logged(backup, shard, offset, offset + 1);
     if (!ours || !theirs) return std::unexpected(ours ? theirs.error() : ours.error());
     if (ours->empty() || theirs->empty() || ours->front() != theirs->front())
-      return std::unexpected("the latest backup differs from shard " + std::to_string(shard) +
-                             " of this cluster, so it belongs to another shop or history. Move its "
-                             "folder aside, remove it "
-                             "with `usher backup remove`, or restore all nodes from it");
+      return std::unexpected(
+          std::format("the latest backup differs from shard {} of this cluster, so it belongs to "
+                      "another shop or history. Move its folder aside, remove it with `usher "
+                      "backup remove`, or restore all nodes from it",
+                      shard));
   }
   return {};
 }
@@ -79,7 +81,7 @@ std::expected<SalvagePlan, std::string> plan_salvage(const Runtime& runtime,
   SalvagePlan plan{cluster_sources(runtime, ExportScope::surviving), backups, {}, {}};
   std::uint64_t records = 0;
   for (const auto& source : plan.survivors) records += source ? source->end.next : 0;
-  plan.loss = "the reachable nodes have " + std::to_string(records) + " records. ";
+  plan.loss = std::format("the reachable nodes have {} records. ", records);
   if (!backups.empty())
     for (const auto& each : RocksdbStore::backups_in(backups).value_or(std::vector<BackupInfo>{}))
       if (each.is_whole) plan.backup = each;
@@ -88,12 +90,12 @@ std::expected<SalvagePlan, std::string> plan_salvage(const Runtime& runtime,
       return std::unexpected(
           "no reachable node has shards " + shard_ranges(lost) + ": start a node that has them" +
           (backups.empty() ? "" : ", or copy a backup folder to " + backups.string()));
-    plan.loss += "Shards " + shard_ranges(lost) + " have no replica left and go back to backup " +
-                 std::to_string(plan.backup->number) + " of " +
-                 http::iso_time(plan.backup->taken_s * 1'000) + ". ";
+    plan.loss += std::format("Shards {} have no replica left and go back to backup {} of {}. ",
+                             shard_ranges(lost), plan.backup->number,
+                             http::iso_time(plan.backup->taken_s * 1'000));
   } else if (plan.backup && is_ahead_somewhere(*plan.backup, plan.survivors)) {
-    plan.loss += "Backup " + std::to_string(plan.backup->number) +
-                 " replaces the replicas that are older than it. ";
+    plan.loss += std::format("Backup {} replaces the replicas that are older than it. ",
+                             plan.backup->number);
   } else {
     plan.backup.reset();
   }

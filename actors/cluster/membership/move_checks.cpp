@@ -39,7 +39,7 @@ double bytes_per_record(const ClusterFacts& facts) {
 }
 
 std::string mebibytes_text(double bytes) {
-  return std::to_string(static_cast<std::uint64_t>(std::ceil(bytes / (1 << 20)))) + " MiB";
+  return std::format("{} MiB", static_cast<std::uint64_t>(std::ceil(bytes / (1 << 20))));
 }
 
 }  // namespace
@@ -59,7 +59,7 @@ std::optional<std::string> quorum_risk(const Standing& before, const Standing& a
   for (ShardNumber shard = 0; shard < facts.shard_count(); ++shard) {
     const ReplicaSet target = target_voters(after, shard), voters = health[shard].voters;
     if (target == target_voters(before, shard) && (target & renewed).none()) continue;
-    const std::string name = "shard " + std::to_string(shard);
+    const std::string name = std::format("shard {}", shard);
     if (!has_quorum(voters, with_data))
       return name + " has no quorum, because " + not_connected_text(voters & ~with_data) +
              ": restart the missing nodes. If their data is lost, run `usher cluster force`";

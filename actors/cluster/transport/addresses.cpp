@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <format>
 #include <memory>
 
 #include "base/host_port.hpp"
@@ -46,7 +47,7 @@ std::string Address::text() const {
                                     : static_cast<const void*>(&as_v6(*this).sin6_addr);
   inet_ntop(bytes.ss_family, number, host, sizeof host);
   const std::string name = is_v4(*this) ? std::string{host} : "[" + std::string{host} + "]";
-  return name + ":" + std::to_string(port());
+  return std::format("{}:{}", name, port());
 }
 
 bool Address::is_loopback() const {

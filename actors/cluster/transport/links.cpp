@@ -9,6 +9,7 @@
 #include <caf/io/middleman.hpp>
 #include <caf/send.hpp>
 #include <chrono>
+#include <format>
 #include <future>
 #include <thread>
 #include <utility>
@@ -184,14 +185,13 @@ std::optional<std::string> Links::not_joined_because() const {
   }
   if (is_founded() && is_majority(standing(), are_here)) return std::nullopt;
   if (!is_founded() && missed_by() != 0)
-    return name_of(missed_by()) +
-           " belongs to a running cluster that does not know this data directory. To rejoin, " +
-           (standing().contents.empty() ? ""
-                                        : "restart this node with an empty data directory and ") +
-           "run `usher cluster replace " + std::to_string(state_->self) +
-           "` against a running member. To restore the whole cluster instead, stop all previous "
-           "nodes and restart this one" +
-           refusals;
+    return std::format(
+        "{} belongs to a running cluster that does not know this data directory. To rejoin, {}run "
+        "`usher cluster replace {}` against a running member. To restore the whole cluster "
+        "instead, stop all previous nodes and restart this one{}",
+        name_of(missed_by()),
+        standing().contents.empty() ? "" : "restart this node with an empty data directory and ",
+        state_->self, refusals);
   if (is_bootstrap_held())
     return "This data comes from a larger cluster, whose other nodes may still be serving. To "
            "rejoin them, restart this node with an empty data directory and run `usher cluster "

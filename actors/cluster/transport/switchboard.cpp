@@ -218,9 +218,8 @@ void Switchboard::stranger_left(const Connection& connection, How how) {
           ? "did not finish the handshake in time: an overloaded node or an unrelated client"
           : "failed authentication: a different JWT_KEY or an unrelated client";
   if (options_.warn)
-    options_.warn(
-        "a connection to the peer port " + what +
-        (others > 0 ? "; " + std::to_string(others) + " more since the last report" : ""));
+    options_.warn("a connection to the peer port " + what +
+                  (others > 0 ? std::format("; {} more since the last report", others) : ""));
 }
 
 // ---- bytes

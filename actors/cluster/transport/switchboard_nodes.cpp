@@ -1,5 +1,6 @@
 // Which nodes there are, where they are, and who takes part.
 #include <algorithm>
+#include <format>
 #include <limits>
 
 #include "actors/cluster/transport/switchboard.hpp"
@@ -16,7 +17,7 @@ constexpr std::size_t changes_max = 16;
 // For the log.
 std::string words_for(const NodeChange& change, const Placement& place) {
   const NodeNumber node = place.node;
-  const std::string shard = "shard " + std::to_string(change.shard);
+  const std::string shard = std::format("shard {}", change.shard);
   switch (change.what) {
     case NodeChange::What::add:
       return change.address + " was added as " + name_of(node);
@@ -68,7 +69,7 @@ bool Switchboard::keep(const Standing& standing) {
   if (founding_.is_founded() && before.phase != Phase::founded && options_.inform)
     options_.inform("the cluster is bootstrapped");
   if (standing.version > before.version && options_.inform)
-    options_.inform("the cluster now uses protocol version " + std::to_string(standing.version));
+    options_.inform(std::format("the cluster now uses protocol version {}", standing.version));
   log_revision(before);
   if (standing.version > before.version) state_->has_new_report = true;
   tell_standing();
@@ -89,8 +90,8 @@ void Switchboard::log_revision(const Standing& before) const {
       options_.inform(words_for({NodeChange::What::admit}, place));
   }
   if (now.layout.targets != before.layout.targets)
-    options_.inform("shard placement changed in metadata version " +
-                    std::to_string(now.layout.revision));
+    options_.inform(
+        std::format("shard placement changed in metadata version {}", now.layout.revision));
 }
 
 std::optional<std::uint16_t> Switchboard::newer_version(const Standing& cluster) const {
@@ -307,14 +308,13 @@ void Switchboard::stop_if_split(const Greeting& theirs) {
   if (!is_split_from(founding_.own(), options_.self, theirs.standing, heard)) return;
   is_twin_ = true;
   if (options_.condemn)
-    options_.condemn(
-        name_of(theirs.node) +
-        " belongs to an earlier cluster with the same name, and a quorum of it is running. "
-        "Keep a copy of this data directory first: it may hold writes that exist nowhere else. "
-        "If this node's cluster is the intended one, stop all nodes of the earlier cluster, remove "
-        "the file old-copy from this data directory and restart. To rejoin the earlier cluster "
-        "instead, restart with an empty data directory and run `usher cluster replace " +
-        std::to_string(options_.self) + "`");
+    options_.condemn(std::format(
+        "{} belongs to an earlier cluster with the same name, and a quorum of it is running. Keep "
+        "a copy of this data directory first: it may hold writes that exist nowhere else. If this "
+        "node's cluster is the intended one, stop all nodes of the earlier cluster, remove the "
+        "file old-copy from this data directory and restart. To rejoin the earlier cluster "
+        "instead, restart with an empty data directory and run `usher cluster replace {}`",
+        name_of(theirs.node), options_.self));
 }
 
 // For the operator who is about to give it a place, and does not read its log.

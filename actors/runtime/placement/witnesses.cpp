@@ -1,6 +1,7 @@
 #include "actors/runtime/placement/witnesses.hpp"
 
 #include <algorithm>
+#include <format>
 
 #include "actors/runtime/roles.hpp"
 
@@ -11,7 +12,7 @@ namespace {
 constexpr std::uint64_t greet_interval = 20;
 
 std::string text_of(const StorePlace& place) {
-  return "record " + std::to_string(place.record) + " of start " + std::to_string(place.start);
+  return std::format("record {} of start {}", place.record, place.start);
 }
 
 }  // namespace
@@ -67,11 +68,11 @@ void Witnesses::hear(NodeNumber from, const Hello& hello) {
     if (sighting.node != options_.self) {
       if (sighting.node != from || !hello.wants_answer) note(sighting);
     } else if (!past_.has(sighting.place, place().record) && objection_.empty()) {
-      objection_ = "this data directory is an old copy: node " + std::to_string(from) +
-                   " has seen " + text_of(sighting.place) + ", but the directory ends at " +
-                   text_of(place()) +
-                   ". Exiting because acknowledged writes are missing: put the current directory "
-                   "back, or start with an empty one and run `usher cluster replace`";
+      objection_ = std::format(
+          "this data directory is an old copy: node {} has seen {}, but the directory ends at {}. "
+          "Exiting because acknowledged writes are missing: put the current directory back, or "
+          "start with an empty one and run `usher cluster replace`",
+          from, text_of(sighting.place), text_of(place()));
     }
   }
   if (!speaker || !objection_.empty()) return;

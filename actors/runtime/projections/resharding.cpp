@@ -1,6 +1,7 @@
 #include "actors/runtime/projections/resharding.hpp"
 
 #include <algorithm>
+#include <format>
 #include <functional>
 #include <limits>
 #include <memory>
@@ -190,8 +191,7 @@ std::expected<void, std::string> reshard(const Journal& from, Store& into,
   }
   if (auto written = write(); !written) return written;
   if (done != from.feed_end())
-    return failure("only " + std::to_string(done) + " of " + std::to_string(from.feed_end()) +
-                   " events can be read");
+    return failure(std::format("only {} of {} events can be read", done, from.feed_end()));
   return {};
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <caf/send.hpp>
 #include <chrono>
+#include <format>
 #include <future>
 #include <memory>
 #include <optional>
@@ -112,7 +113,7 @@ ShardSource remote_source(const Runtime& runtime, NodeNumber holder, ShardNumber
       if (auto answer = ExportCall{runtime, *node, question}.wait()) return *std::move(answer);
       *node = static_cast<NodeNumber>(*node % nodes_max + 1);
     }
-    return std::unexpected("no replica of shard " + std::to_string(shard) + " answers");
+    return std::unexpected(std::format("no replica of shard {} answers", shard));
   };
   return {end, [fetch](Offset from) { return fetch(ExportKind::records, from); },
           [fetch] { return fetch(ExportKind::kept_rows, 0); }};

@@ -13,6 +13,7 @@
 #include <chrono>
 #include <cstring>
 #include <deque>
+#include <format>
 #include <map>
 #include <system_error>
 #include <thread>
@@ -146,9 +147,10 @@ class Pool {
     if (options_.simulated) return self_->spawn(work, me);
     const bool was_short = std::exchange(is_short_, !can_start_thread());
     if (is_short_ && !was_short)
-      log("can't start a thread, continuing with " + std::to_string(hired_) +
-          " workers: raise the limit (ulimit -u, systemd's TasksMax or the container's pids "
-          "limit)");
+      log(
+          std::format("can't start a thread, continuing with {} workers: raise the limit (ulimit "
+                      "-u, systemd's TasksMax or the container's pids limit)",
+                      hired_));
     if (is_short_) return {};
     return self_->spawn<caf::monitored + caf::detached>(work_on_own_thread, me,
                                                         "pool:" + options_.name);
@@ -255,7 +257,7 @@ class Pool {
       job.given_up = true;
       queued(-1);
       count(counts_.given_up);
-      log("a job timed out after " + std::to_string(options_.job_ms_max) + " ms and was abandoned");
+      log(std::format("a job timed out after {} ms and was abandoned", options_.job_ms_max));
       abandon(job, "the job timed out");
       ++replacements;
     }
