@@ -73,10 +73,11 @@ Task<> run_round(std::shared_ptr<State> state, JobRun run, bool was_restored) {
   const Invocation& call = state->call;
   state->advance_to(run.started);
   bool is_done = true;
-  if (!state->is_venue_noted && all_nodes_read_release_0_6()) {
+  if (!state->is_venue_noted) {
     const auto noted = co_await attempt(
         call.market.ledger.note_venue(call.market.rules.is_venue, call.ask_options()));
-    state->is_venue_noted = is_done = noted.has_value();
+    state->is_venue_noted = noted.has_value();
+    is_done = noted || noted.error().code == awaits_upgrade_code;
   }
   const LedgerFigures read = co_await read_ledger_figures(call, state->limit, was_restored);
   state->show(read);

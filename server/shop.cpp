@@ -303,11 +303,8 @@ void Shop::add_cluster_jobs() {
   const auto leads = [this, &runtime] {
     return !cluster_ || runtime.leaders.front().load() == runtime.cluster.self;
   };
-  // From version 15 on, each node of a live shop has a data key.
   if (config.is_live)
-    jobs_.add({.name = "plain signer",
-               .every_ms = 1'000,
-               .condition = [leads] { return leads() && all_nodes_read_release_0_6(); }},
+    jobs_.add({.name = "plain signer", .every_ms = 1'000, .condition = leads},
               [&market] { market.admission.keys().replace_plain_signer(); });
   // Requests also start and move its runs, so the reconciler says when one is due.
   if (config.payments.uses_stripe())

@@ -2,7 +2,12 @@
 #include <doctest/doctest.h>
 
 #include "actors/market/core/codec.hpp"
+#include "actors/market/domain/admission/door_staff.hpp"
+#include "actors/market/domain/admission/ticket_keys.hpp"
+#include "actors/market/domain/events/subscription.hpp"
+#include "actors/market/domain/invoices/invoicer.hpp"
 #include "actors/market/domain/ledger/treasury.hpp"
+#include "actors/market/shows/allocation/allocator.hpp"
 #include "actors/runtime/codec/versioned.hpp"
 #include "base/hex.hpp"
 #include "tests/support/dice.hpp"
@@ -178,6 +183,68 @@ TEST_CASE("a command that a release adds waits until all nodes read it") {
     CHECK(all_nodes_read(added) == (version == 15));
     CHECK(all_nodes_read(released));
   }
+}
+
+TEST_CASE("a released command waits if an older node would misinterpret it") {
+  const Invoicer::Command without_zone = Invoicer::SetDetails{};
+  const Invoicer::Command with_zone = Invoicer::SetDetails{{{}, "", "", "UTC"}};
+  const Treasury::Command costs = Treasury::RecordCosts{};
+  const TicketKeys::Command rotation = TicketKeys::Add{};
+  const TicketKeys::Command replacement = TicketKeys::Add{{}, false, true};
+  for (const std::uint16_t version : {std::uint16_t{14}, std::uint16_t{15}}) {
+    const NodeAt node{version};
+    // An older node sends this command too, so receiving it says nothing about the version.
+    CHECK(decode_command<Treasury>(encode_command(costs)).has_value());
+    CHECK(all_nodes_read(costs) == (version == 15));
+    CHECK(all_nodes_read(without_zone) == (version == 15));
+    CHECK(all_nodes_read(replacement) == (version == 15));
+    CHECK(all_nodes_read(with_zone));
+    CHECK(all_nodes_read(rotation));
+  }
+}
+
+struct Note {
+  AddedField<std::string, 15, UntilUpgrade::omitted> author = {};
+  AddedField<bool, 15> is_urgent = {};
+  bool operator==(const Note&) const = default;
+};
+
+TEST_CASE("a request loses only the fields that may be omitted, and is refused for others") {
+  const Note note{"Ann"};
+  const Whole<Note> full{note, {note}, note, note}, reduced{{}, {Note{}}, Note{}, Note{}};
+  for (const std::uint16_t version : {std::uint16_t{14}, std::uint16_t{15}}) {
+    const NodeAt node{version};
+    Whole<Note> request = full;
+    CHECK((write_versioned_request(request) == write_versioned_state(full)));
+    CHECK((request == (version == 15 ? full : reduced)));
+    request.list.front().is_urgent = true;
+    CHECK(write_versioned_request(request).has_value() == (version == 15));
+  }
+}
+
+template <class A>
+void check_runs_during_upgrade(const typename A::Command& full) {
+  const NodeAt node{14};
+  typename A::Command local = full;
+  CHECK_FALSE(all_nodes_read(local));
+  omit_new_fields(local);
+  CHECK(all_nodes_read(local));
+  CHECK(encode_command(local) == encode_command(full));
+}
+
+TEST_CASE("reservations, orders, staff links and webhooks are accepted during an upgrade") {
+  Ticket::Reserve reserve;
+  reserve.pool = UserId{"network"};
+  check_runs_during_upgrade<Ticket>(reserve);
+  Allocator::Hold hold;
+  hold.test_mode = PaymentMode::test;
+  check_runs_during_upgrade<Allocator>(hold);
+  DoorStaff::Grant grant;
+  grant.link.by = UserId{"manager"};
+  check_runs_during_upgrade<DoorStaff>(grant);
+  Subscription::Put webhook;
+  webhook.definition.put_by = std::string{"operator"};
+  check_runs_during_upgrade<Subscription>(webhook);
 }
 
 TEST_CASE("an added field is assigned and compared like an optional") {

@@ -88,7 +88,7 @@ TEST_CASE("stored and sent structs keep the released order of their members") {
                  x.shopping);
   RELEASED_ORDER(SigningKey, x.seed, x.public_key, x.signs_from, x.revoked);
   RELEASED_ORDER(StaffLink, x.id, x.label, x.staff, x.digest, x.created_at);
-  RELEASED_ORDER(TicketKeys::Add, x.key, x.only_as_first);
+  RELEASED_ORDER(TicketKeys::Add, x.key, x.only_as_first, x.only_after_plain);
   RELEASED_ORDER(TicketKeys::Revoke, x.number);
   RELEASED_ORDER(TicketKeys::Added, x.key);
   RELEASED_ORDER(TicketKeys::Revoked, x.number);

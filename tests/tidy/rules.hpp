@@ -385,6 +385,24 @@ inline Offences outdated_gates(const File& file, int oldest) {
   return offences;
 }
 
+// Only the runtime and the codecs act on the cluster's version. A feature declares what it needs.
+inline Offences version_checks(const File& file) {
+  static const std::regex check{
+      R"(\b(?:all_nodes_read(?!_with\b)\w*|is_written_whole|writable_version|cluster_version|)"
+      R"(newest_decoded_addition|written_schema)\b)"};
+  const bool is_feature = is_below(file.path, "actors/market") || is_below(file.path, "http") ||
+                          is_below(file.path, "server");
+  const bool is_exempt = file.path.starts_with("actors/market/core/codec") ||
+                         is_below(file.path, "actors/market/migration");
+  if (!file.is_cpp() || !is_feature || is_exempt) return {};
+  Offences offences;
+  const auto lines = file.lines();
+  for (std::size_t i = 0; i < lines.size(); ++i)
+    if (std::regex_search(lines[i].substr(0, lines[i].find("//")), check))
+      offences.push_back(at(file, i, "declare the version on the command or field instead"));
+  return offences;
+}
+
 // ---- what CMake compiles
 
 // True when this CMakeLists.txt compiles the file: it names it (or what remains of its name

@@ -79,13 +79,29 @@ TEST_CASE("a gate may name only a version that is newer than the previous releas
        {"static constexpr std::uint16_t since = #;", "AddedField<std::map<int, int>, #> a = {};",
         "inline constexpr std::uint16_t link_version_of_views = #;",
         "constexpr std::uint16_t version_of_release_0_5 = #;", "if (cluster_version >= #) send();",
-        "return writable_version() < #;"})
+        "return writable_version() < #;", "AddedField<Id, #, UntilUpgrade::omitted> a = {};"})
     for (const int version : {9, 14, 15}) {
       const std::string line = std::regex_replace(form, std::regex{"#"}, std::to_string(version));
       CAPTURE(line);
       CHECK(outdated_gates({"actors/a.hpp", line + "\n"}, 14).size() == (version <= 14 ? 1 : 0));
     }
   CHECK(outdated_gates({"actors/a.hpp", "AddedField<bool> a;\nstd::uint16_t since = 0;\n"}, 14)
+            .empty());
+}
+
+TEST_CASE("only the runtime, the codecs and the migrations ask for the cluster's version") {
+  for (const std::string line :
+       {"if (!all_nodes_read(command)) return;", "if (all_nodes_read_release_0_7()) send();",
+        "if (is_written_whole(request)) send();", "return writable_version() < next;",
+        "if (cluster_version.load() >= next) send();"}) {
+    CAPTURE(line);
+    for (const char* path : {"actors/market/sales/a.cpp", "http/shows/a.cpp", "server/a.hpp"})
+      CHECK(version_checks({path, line + "\n"}).size() == 1);
+    for (const char* path : {"actors/runtime/door.hpp", "actors/market/core/codec.hpp",
+                             "actors/market/migration/a.cpp", "tests/a.cpp"})
+      CHECK(version_checks({path, line + "\n"}).empty());
+  }
+  CHECK(version_checks({"server/a.cpp", "add(\"usher_cluster_version\");  // cluster_version\n"})
             .empty());
 }
 

@@ -64,6 +64,8 @@ TEST_CASE("no gate names a version that the previous release has") {
   check_all([&](const File& file) { return outdated_gates(file, std::stoi(oldest[1])); });
 }
 
+TEST_CASE("no feature asks for the cluster's version") { check_all(version_checks); }
+
 TEST_CASE("all includes start at the root") {
   check_all(
       [paths = all_paths()](const File& file) { return includes_not_from_the_root(file, paths); });

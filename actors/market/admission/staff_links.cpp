@@ -50,8 +50,6 @@ DoorStaffId record_for(const Ticket::Staff& staff) {
 
 Task<Seen<DoorStaff>> grant_staff_link(Invocation call, DoorStaffId named, StaffLink link) {
   const DoorStaffId own = door_staff_of(link.staff.seller);
-  // During a rolling upgrade the link is granted without its creator, instead of being refused.
-  if (!all_nodes_read_release_0_6()) link.by.reset();
   const DoorStaff::Command grant = DoorStaff::Grant{link};
   auto granted = co_await staff_links::change(call, own, grant);
   if (named == own) co_return granted;

@@ -5,13 +5,8 @@
 #include "actors/market/domain/events/service_token.hpp"
 #include "actors/market/domain/events/subscription.hpp"
 #include "actors/market/domain/ledger/seller.hpp"
-#include "actors/runtime/codec/versioned.hpp"
 
 namespace usher {
-
-static constexpr std::uint16_t version_of_release_0_6 = 15;
-
-bool all_nodes_read_release_0_6() { return writable_version() >= version_of_release_0_6; }
 
 std::string stream_of(const AccountKey& key) { return stream_kind<Account> + key.text; }
 // A user id has the slot of the address that signed up.

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "actors/market/core/numbers.hpp"
+#include "actors/runtime/codec/additions.hpp"
 #include "actors/runtime/codec/codec.hpp"
 #include "actors/runtime/codec/stream_name.hpp"
 #include "actors/runtime/compiled.hpp"
@@ -70,14 +71,12 @@ std::expected<typename A::Command, CodecError> decode_command(std::string_view b
 
 // ---- rolling upgrades
 
-// The command itself, if it declares `since`, and every AddedField that it sets. The Door checks
-// it.
+// The command itself, if it declares `since` or required_version(), and every AddedField that it
+// sets. Only the Door calls it.
 template <class Command, class A = ShopStreams::OwnerOfCommand<Command>>
 [[nodiscard]] bool all_nodes_read(const Command& command) {
   return all_nodes_read_with(CommandCodec<A>{}, command);
 }
-// For code that must go on in another way while a node of the previous release runs.
-[[nodiscard]] bool all_nodes_read_release_0_6();
 
 // ---- stream names (the aggregate's letter, then the key) and the slots that select a shard
 

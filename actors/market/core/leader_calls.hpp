@@ -112,8 +112,9 @@ Task<typename Call::Result> run_remotely(Invocation call, Call request) {
     call.ends_at = began + request.wait_ms;
   else
     call.ends_at = call.deadline();
-  LeaderCalls::Request encoded{Call::number, Call::kind, request.slot(),
-                               write_versioned_state(request)};
+  auto arguments = write_versioned_request(request);
+  if (!arguments) co_return awaits_upgrade();
+  LeaderCalls::Request encoded{Call::number, Call::kind, request.slot(), *std::move(arguments)};
   const auto reply = co_await attempt(call.market.leaders.send(call, std::move(encoded)));
   if (reply && *reply) {
     auto result = read_versioned_state<typename Call::Result>(**reply);
@@ -139,8 +140,7 @@ Task<typename Call::Result> run_remotely(Invocation call, Call request) {
 // left. Nothing is encoded if this node is the leader.
 template <class Call>
 Task<typename Call::Result> at_leader(Invocation call, Call request) {
-  // An added field that some node cannot read yet would be left out on the way.
-  if (!call.market.leaders.is_remote(request.slot()) || !is_written_whole(request))
+  if (!call.market.leaders.is_remote(request.slot()))
     return Call::run(std::move(call), std::move(request));
   return leader_calls::run_remotely(std::move(call), std::move(request));
 }

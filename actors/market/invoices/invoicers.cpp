@@ -24,9 +24,6 @@ RatedDocument summary_of(const Document& document) {
 
 Task<Seen<Invoicer>> set_invoice_details(const Invocation& call, const UserId& seller,
                                          Invoicer::Details details) {
-  // A node of the previous release would date the documents of a seller without a zone in UTC.
-  if (details.time_zone.empty() && !all_nodes_read_release_0_6())
-    return answered<Seen<Invoicer>>(awaits_upgrade());
   return call.market.ask<Invoicer>(invoicer_of(seller), Invoicer::SetDetails{std::move(details)},
                                    call.ask_options());
 }

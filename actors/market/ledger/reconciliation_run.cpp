@@ -39,6 +39,15 @@ void append(PaymentDifferences& all, const PaymentDifferences& more) {
   all.insert(all.end(), more.begin(), more.end());
 }
 
+// False during a rolling upgrade. A later run finds the same costs and records them.
+Task<bool> record_day_costs(Invocation call, Treasury::DayCosts costs) {
+  const Treasury::Command record = Treasury::RecordCosts{std::move(costs)};
+  const auto answer = co_await attempt(call.market.ledger.ask_treasury(record, call.ask_options()));
+  if (!answer && answer.error().code != awaits_upgrade_code)
+    co_return std::unexpected{answer.error()};
+  co_return answer.has_value();
+}
+
 // An order reads its charge only when it owes something, and its transfer only to reverse it.
 std::vector<Order::Observe> unread_news(const GatewayLedger& ledger, const Order::State& order,
                                         const Order::Payment& payment) {
@@ -342,15 +351,14 @@ class Run {
       append(status_.differences, report->differences);
     }
     if (!ledger_->history()) return {};
-    // A node below cluster version 15 would record a whole UTC day again, beside its parts.
-    Step<std::string> zone{"UTC"};
-    if (all_nodes_read_release_0_6())
-      zone = await_task<std::string>("read the shop's time zone",
-                                     [&] { return seller_zone(call(), {}); });
+    const auto zone = await_task<std::string>("read the shop's time zone",
+                                              [&] { return seller_zone(call(), {}); });
     if (!zone) return std::unexpected{zone.error()};
     for (const auto& costs : costs_to_record(posted_costs_, ledger_->costs_by_day(known, *zone))) {
-      if (costs.category && !all_nodes_read_release_0_6()) continue;
-      if (auto told = tell_treasury(Treasury::RecordCosts{costs}); !told) return told;
+      const auto recorded =
+          await_task<bool>("write the ledger", [&] { return record_day_costs(call(), costs); });
+      if (!recorded) return std::unexpected{recorded.error()};
+      if (!*recorded) break;
     }
     return {};
   }

@@ -34,7 +34,7 @@ struct Reserving {
   OrderId draw() const { return market.ids.new_order_id(ticket.slot()); }
   Task<Seen<Ticket>> ask(const OrderId& id, AskOptions options) const {
     Ticket::Reserve reserve{id, buyer, hold_ms};
-    if (!pool.text.empty() && all_nodes_read_release_0_6()) reserve.pool = pool;
+    if (!pool.text.empty()) reserve.pool = pool;
     return market.tickets.ask(ticket, std::move(reserve), options);
   }
   // The order is read off the ticket that holds it: the two are one fact. When the ticket has moved

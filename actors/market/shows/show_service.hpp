@@ -68,7 +68,7 @@ class ShowService {
   Task<Page<ShowRow>> search(ShowSearch search) const;
   // Newest first. A page of long shows may end early.
   Task<Page<ShowRow>> shows_of(UserId seller, PageRequest page) const;
-  // Oldest first. Below cluster version 15, they are the oldest of the newest `limit`.
+  // Oldest first.
   Task<Page<ShowRow>> oldest_shows_of(UserId seller, std::size_t limit) const;
   // By start, without descriptions. It reads all of the seller's shows.
   Task<Page<ShowRow>> dates_of(DateFilter filter, PageRequest page) const;

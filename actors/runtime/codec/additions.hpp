@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <atomic>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -21,8 +22,8 @@ template <class... Ts>
 constexpr int newest_addition_among(detail::MemberTypes<Ts...>) {
   return std::max({-1, newest_addition<Ts>...});
 }
-template <class T, std::uint16_t Since>
-inline constexpr int newest_addition<AddedField<T, Since>> =
+template <class T, std::uint16_t Since, UntilUpgrade Until>
+inline constexpr int newest_addition<AddedField<T, Since, Until>> =
     std::max<int>(Since, newest_addition<T>);
 template <PlainStruct T>
 inline constexpr int newest_addition<T> = newest_addition_among(MemberTypesOf<T>{});
@@ -35,6 +36,62 @@ inline constexpr int newest_addition<std::variant<Ts...>> = std::max({newest_add
 
 template <class T>
 inline constexpr bool has_added_fields = newest_addition<T> >= 0;
+
+// The version of the newest added field or command that this process has decoded. Its writer knew
+// that all nodes read it. This node may hear of the upgrade later, and must not drop the field
+// meanwhile.
+inline std::atomic<std::uint16_t> newest_decoded_addition{0};
+
+inline void note_decoded(std::uint16_t version) {
+  for (auto known = newest_decoded_addition.load(); known < version;)
+    newest_decoded_addition.compare_exchange_weak(known, version);
+}
+
+inline std::uint16_t writable_version() {
+  return std::max(cluster_version.load(), newest_decoded_addition.load());
+}
+
+namespace detail {
+
+struct FieldOmitter {
+  template <class T>
+  void apply(T& value) const {
+    if constexpr (newest_addition<T> > 0)
+      if (newest_addition<T> > version) omit(value);
+  }
+
+  template <class T, std::uint16_t Since, UntilUpgrade Until>
+  void omit(AddedField<T, Since, Until>& field) const {
+    if (Until == UntilUpgrade::omitted && Since > version) field.reset();
+    if (field) apply(*field);
+  }
+  template <class T>
+  void omit(std::optional<T>& value) const {
+    if (value) apply(*value);
+  }
+  template <class... Ts>
+  void omit(std::variant<Ts...>& value) const {
+    std::visit([this](auto& each) { this->apply(each); }, value);
+  }
+  template <class T>
+  void omit(std::vector<T>& values) const {
+    for (T& each : values) apply(each);
+  }
+  template <PlainStruct T>
+  void omit(T& value) const {
+    visit_members(value, [this](auto&... each) { (this->apply(each), ...); });
+  }
+
+  int version;
+};
+
+}  // namespace detail
+
+// Empties each field that is UntilUpgrade::omitted and that some node cannot read yet.
+template <class T>
+void omit_new_fields(T& value) {
+  detail::FieldOmitter{writable_version()}.apply(value);
+}
 
 class AdditionsWriter {
  public:
@@ -50,8 +107,8 @@ class AdditionsWriter {
   }
 
  private:
-  template <class T, std::uint16_t Since>
-  void write(ByteWriter& out, const AddedField<T, Since>& field) const {
+  template <class T, std::uint16_t Since, UntilUpgrade Until>
+  void write(ByteWriter& out, const AddedField<T, Since, Until>& field) const {
     if (field && Since <= version_) put(out.text(bytes_of(*field)), *field);
   }
   template <class T>
@@ -98,8 +155,8 @@ class AdditionsReader {
   [[nodiscard]] std::uint16_t newest_version() const { return newest_version_; }
 
  private:
-  template <class T, std::uint16_t Since>
-  Error read(std::string_view bytes, AddedField<T, Since>& field) {
+  template <class T, std::uint16_t Since, UntilUpgrade Until>
+  Error read(std::string_view bytes, AddedField<T, Since, Until>& field) {
     newest_version_ = std::max(newest_version_, Since);
     ByteReader in{bytes};
     const std::string_view nested = in.text();

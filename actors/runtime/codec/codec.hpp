@@ -5,8 +5,8 @@
 //   encode(event), decode_event<A>            an event as a record
 //   encode_state(state), decode_state<A>      a state as a snapshot; the first byte is its schema
 //   encode_command(command), decode_command<A>  a command, for the node that leads its shard
-//   all_nodes_read(command)                   optional; the Door refuses a command while it is
-//   false
+//   all_nodes_read(command)                   optional, with additions.hpp; the Door refuses a
+//                                             command while it is false
 // An event's form is never changed once written: a new schema version is added, and decode_event
 // lifts old ones. So it is with a command, which a program of the next release may read, or one of
 // the last. forms.hpp writes most of it from a list of fields.

@@ -121,12 +121,12 @@ void get(ByteReader& in, T& value) {
 
 // An added field takes no bytes in its struct. A query would lose it, so this compiles only
 // together with versioned.hpp: send such a value with encode_state().
-template <class T, std::uint16_t Since>
-void put(ByteWriter&, const AddedField<T, Since>& field) {
+template <class T, std::uint16_t Since, UntilUpgrade Until>
+void put(ByteWriter&, const AddedField<T, Since, Until>& field) {
   needs_versioned_encoding(field);
 }
-template <class T, std::uint16_t Since>
-void get(ByteReader&, AddedField<T, Since>&) {}
+template <class T, std::uint16_t Since, UntilUpgrade Until>
+void get(ByteReader&, AddedField<T, Since, Until>&) {}
 
 // ---- lists
 

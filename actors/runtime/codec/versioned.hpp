@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <atomic>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -68,20 +67,6 @@ inline constexpr std::uint8_t additions_flag = 128;  // in the schema number
 
 void needs_versioned_encoding(const auto&) {}  // see members.hpp
 
-// The version of the newest added field or command that this process has decoded. Its writer knew
-// that all nodes read it. This node may hear of the upgrade later, and must not drop the field
-// meanwhile.
-inline std::atomic<std::uint16_t> newest_decoded_addition{0};
-
-inline void note_decoded(std::uint16_t version) {
-  for (auto known = newest_decoded_addition.load(); known < version;)
-    newest_decoded_addition.compare_exchange_weak(known, version);
-}
-
-inline std::uint16_t writable_version() {
-  return std::max(cluster_version.load(), newest_decoded_addition.load());
-}
-
 // A command that a release adds declares `static constexpr std::uint16_t since`, as a field does.
 template <class T>
 constexpr std::uint16_t version_adding() {
@@ -98,6 +83,9 @@ std::string writable_additions(const T& value) {
 template <class T>
 bool is_written_whole(const T& value) {
   if (version_adding<T>() != 0 && version_adding<T>() > writable_version()) return false;
+  // A released command declares this if older nodes can decode it, but would misinterpret it.
+  if constexpr (requires { value.required_version(); })
+    if (value.required_version() > writable_version()) return false;
   if constexpr (newest_addition<T> > 0)
     if (newest_addition<T> > writable_version())
       return writable_additions(value) == AdditionsWriter{version_of_one_alone}.bytes_of(value);
@@ -207,6 +195,13 @@ std::string write_versioned_state(const State& state) {
   std::string bytes = out.take();
   bytes.front() = static_cast<char>(schema);
   return bytes;
+}
+// For a request that is no command. nullopt: some node cannot read it yet.
+template <class Request>
+std::optional<std::string> write_versioned_request(Request& request) {
+  omit_new_fields(request);
+  if (!is_written_whole(request)) return std::nullopt;
+  return write_versioned_state(request);
 }
 template <class State>
 std::expected<State, CodecError> read_versioned_state(std::string_view bytes) {

@@ -4,7 +4,7 @@
 //
 // It is used like a std::optional, and needs no new schema in a codec that is built on
 // actors/runtime/codec/versioned.hpp. `Since` is the link_version of the first release that has it.
-// The number is not stored, and is removed once the previous release has the field.
+// `Since` and `Until` are not stored, and are removed once the previous release has the field.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,13 @@
 
 namespace usher {
 
-template <class T, std::uint16_t Since = 0>
+// What happens to a command that sets the field while some node cannot read it.
+enum class UntilUpgrade : std::uint8_t {
+  refused,
+  omitted,  // the command runs without the field
+};
+
+template <class T, std::uint16_t Since = 0, UntilUpgrade Until = UntilUpgrade::refused>
 struct AddedField : std::optional<T> {
   using std::optional<T>::optional;
   AddedField() = default;
@@ -23,34 +29,34 @@ struct AddedField : std::optional<T> {
 };
 
 // Without these, std::optional takes an AddedField for a value, and two empty ones differ.
-template <class T, std::uint16_t Since>
-bool operator==(const AddedField<T, Since>& a, const AddedField<T, Since>& b) {
+template <class T, std::uint16_t Since, UntilUpgrade Until>
+bool operator==(const AddedField<T, Since, Until>& a, const AddedField<T, Since, Until>& b) {
   return a.as_optional() == b.as_optional();
 }
-template <class T, std::uint16_t Since>
-bool operator==(const AddedField<T, Since>& a, const std::optional<T>& b) {
+template <class T, std::uint16_t Since, UntilUpgrade Until>
+bool operator==(const AddedField<T, Since, Until>& a, const std::optional<T>& b) {
   return a.as_optional() == b;
 }
-template <class T, std::uint16_t Since>
-bool operator==(const std::optional<T>& a, const AddedField<T, Since>& b) {
+template <class T, std::uint16_t Since, UntilUpgrade Until>
+bool operator==(const std::optional<T>& a, const AddedField<T, Since, Until>& b) {
   return a == b.as_optional();
 }
-template <class T, std::uint16_t Since>
-bool operator!=(const AddedField<T, Since>& a, const AddedField<T, Since>& b) {
+template <class T, std::uint16_t Since, UntilUpgrade Until>
+bool operator!=(const AddedField<T, Since, Until>& a, const AddedField<T, Since, Until>& b) {
   return a.as_optional() != b.as_optional();
 }
-template <class T, std::uint16_t Since>
-bool operator!=(const AddedField<T, Since>& a, const std::optional<T>& b) {
+template <class T, std::uint16_t Since, UntilUpgrade Until>
+bool operator!=(const AddedField<T, Since, Until>& a, const std::optional<T>& b) {
   return a.as_optional() != b;
 }
-template <class T, std::uint16_t Since>
-bool operator!=(const std::optional<T>& a, const AddedField<T, Since>& b) {
+template <class T, std::uint16_t Since, UntilUpgrade Until>
+bool operator!=(const std::optional<T>& a, const AddedField<T, Since, Until>& b) {
   return a != b.as_optional();
 }
 
 template <class T>
 inline constexpr bool is_added_field = false;
-template <class T, std::uint16_t Since>
-inline constexpr bool is_added_field<AddedField<T, Since>> = true;
+template <class T, std::uint16_t Since, UntilUpgrade Until>
+inline constexpr bool is_added_field<AddedField<T, Since, Until>> = true;
 
 }  // namespace usher

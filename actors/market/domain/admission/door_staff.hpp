@@ -19,7 +19,8 @@ struct StaffLink {
   Ticket::Staff staff;
   std::string digest;
   TimeMs created_at = 0;
-  AddedField<UserId, 15> by = {};  // the link ends when this user may no longer make one
+  // The link ends when this user may no longer make one.
+  AddedField<UserId, 15, UntilUpgrade::omitted> by = {};
   bool operator==(const StaffLink&) const = default;
 
   // A link that does not name its maker may be from anybody who had the right by then.

@@ -36,6 +36,9 @@ struct TicketKeys {
   struct Add {
     SigningKey key;
     bool only_as_first = false;
+    // True or empty: add it only if the newest key is not encrypted. An older node of a live shop
+    // may have no data key.
+    AddedField<bool, 15> only_after_plain = {};
     bool operator==(const Add&) const = default;
   };
   struct Revoke {

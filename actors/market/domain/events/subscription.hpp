@@ -51,7 +51,7 @@ struct Subscription {
     bool waits_behind_letters = false;  // the later events of its aggregate do, until it is settled
     std::string url;                    // a webhook: Usher sends them there. Empty: members ask
     // Of a webhook: the ID of the service token that put it last, or "operator".
-    AddedField<std::string, 15> put_by = {};
+    AddedField<std::string, 15, UntilUpgrade::omitted> put_by = {};
     bool operator==(const Definition&) const = default;
   };
   struct Start {

@@ -42,6 +42,12 @@ struct Invoicer {
   struct SetDetails {
     Details details;
     bool operator==(const SetDetails&) const = default;
+
+    // An older node would date the documents of a seller without a zone in UTC.
+    static constexpr std::uint16_t version_of_empty_zone = 15;
+    [[nodiscard]] std::uint16_t required_version() const {
+      return details.time_zone.empty() ? version_of_empty_zone : 0;
+    }
   };
   struct Issue {
     std::uint64_t history = 0;

@@ -61,6 +61,10 @@ struct Treasury {
   struct RecordCosts {  // all of that day so far
     DayCosts costs;
     bool operator==(const RecordCosts&) const = default;
+
+    // An older node would record a whole UTC day again, beside its parts.
+    static constexpr std::uint16_t version_of_day_parts = 15;
+    [[nodiscard]] static std::uint16_t required_version() { return version_of_day_parts; }
   };
   struct SetVenue {
     static constexpr std::uint16_t since = 15;

@@ -114,8 +114,9 @@ struct Ticket {
   struct Reserve {
     OrderId order;
     UserId buyer;
-    DurationMs hold_ms;                // how long the buyer has to pay
-    AddedField<UserId, 15> pool = {};  // see OrderCounting::pool
+    DurationMs hold_ms;  // how long the buyer has to pay
+    // See OrderCounting::pool.
+    AddedField<UserId, 15, UntilUpgrade::omitted> pool = {};
     bool operator==(const Reserve&) const = default;
   };
   // `ended_at`: when the order ended (Order::State::ended_at). It goes into the event as `at`,
@@ -212,7 +213,7 @@ struct Ticket {
     TimeMs deadline = 0;
     std::string category = {};
     std::optional<std::uint64_t> tax_rate = {};  // of the show
-    AddedField<UserId, 15> pool = {};
+    AddedField<UserId, 15, UntilUpgrade::omitted> pool = {};
     bool operator==(const ReserveResale&) const = default;
   };
   // As EndResale, but a reserved offer ends when its hold does.
@@ -287,7 +288,7 @@ struct Ticket {
     UserId buyer;
     TimeMs at;
     TimeMs deadline;
-    AddedField<UserId, 15> pool = {};
+    AddedField<UserId, 15, UntilUpgrade::omitted> pool = {};
     bool operator==(const Reserved&) const = default;
   };
   struct Released {
@@ -326,7 +327,7 @@ struct Ticket {
     AddedField<std::string> category = {};    // the name of the seat's
     AddedField<std::uint64_t> tax_rate = {};  // if the seller, not the reseller, is paid
     AddedField<Money> fee = {};
-    AddedField<UserId, 15> pool = {};
+    AddedField<UserId, 15, UntilUpgrade::omitted> pool = {};
     bool operator==(const ResaleReserved&) const = default;
   };
 

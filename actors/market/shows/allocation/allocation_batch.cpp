@@ -330,8 +330,7 @@ void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
                                std::min(now_ + hold.hold_ms, show.trade_ends_at())};
   wanted.category = show.categories.at(ticket.state->seat.category).name;
   if (show.details.tax) wanted.tax_rate = show.details.tax->rate;
-  if (hold.counting && !hold.counting->pool.text.empty() && all_nodes_read_release_0_6())
-    wanted.pool = hold.counting->pool;
+  if (hold.counting && !hold.counting->pool.text.empty()) wanted.pool = hold.counting->pool;
   const Ticket::Command reserve = std::move(wanted);
   const auto decided = Ticket::decide(ticket.state.get(), reserve, now_);
   if (!decided) {
@@ -340,7 +339,8 @@ void AllocationBatch::hold_resale(Request& request, const Allocator::Hold& hold,
   }
   stage_ticket(id, reserve);
   stock_->inventory.note_ties(hold);
-  const auto& reserved = std::get<Ticket::ResaleReserved>(decided->events.front());
+  const Ticket::Event written = as_written<Ticket>(decided->events.front());
+  const auto& reserved = std::get<Ticket::ResaleReserved>(written);
   auto answer = std::make_shared<Allocator::State>();
   answer->order = Order::evolve(nullptr, placed_by(id, reserved, ticket.version));
   request.answer.emplace(Seen<Allocator>{1, std::move(answer)});

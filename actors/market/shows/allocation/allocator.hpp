@@ -150,7 +150,8 @@ struct Allocator {
     // Hashes of the buyer's session and mailbox. Buyers who share one also share the show's limit.
     AddedField<std::vector<std::uint64_t>> ties = {};
     AddedField<OrderAdditions> additions = {};
-    AddedField<PaymentMode, 15> test_mode = {};  // of the shop, for an order that is free
+    // Of the shop, for an order that is free.
+    AddedField<PaymentMode, 15, UntilUpgrade::omitted> test_mode = {};
 
     [[nodiscard]] const PayLater* pay_later() const {
       return additions && additions->pay_later ? &*additions->pay_later : nullptr;

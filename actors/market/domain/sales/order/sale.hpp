@@ -140,7 +140,8 @@ struct OrderSaleMessages : OrderModel {
     std::optional<OrderedResale> resale = {};
     AddedField<Basket> basket = {};
     AddedField<GiftCard> gift_card = {};
-    AddedField<UserId, 15> pool = {};  // see State::reserved_in
+    // See State::reserved_in.
+    AddedField<UserId, 15, UntilUpgrade::omitted> pool = {};
     bool operator==(const Placed&) const = default;
   };
   struct PaymentStarted {

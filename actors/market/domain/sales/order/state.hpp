@@ -148,7 +148,8 @@ struct OrderModel {
     // With either of these, `ticket` has the order's own ID and its total, and does not exist.
     AddedField<Basket> basket = {};
     AddedField<GiftCard> gift_card = {};
-    AddedField<UserId, 15> reserved_in = {};  // the pool() of a standalone ticket or a resale
+    // The pool() of a standalone ticket or a resale.
+    AddedField<UserId, 15, UntilUpgrade::omitted> reserved_in = {};
     bool operator==(const State&) const = default;
     [[nodiscard]] bool has_tickets() const { return !basket && !gift_card; }
     [[nodiscard]] const BasketTerms* basket_terms() const {
