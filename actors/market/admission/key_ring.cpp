@@ -147,7 +147,8 @@ void KeyRing::replace_plain_signer() {
   lock.unlock();
   if (!is_plain) return;
   const TimeMs soon = queries_.runtime().clock.now_ms() + lag_ms_max;
-  change(TicketKeys::Add{new_signing_key(soon)}, soon).start([](const auto&) {});
+  const TicketKeys::Add add{.key = new_signing_key(soon), .only_after_plain = true};
+  change(add, soon).start([](const auto&) {});
 }
 
 bool KeyRing::hear(std::string_view news) {

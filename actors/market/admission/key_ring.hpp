@@ -41,8 +41,8 @@ class KeyRing {
   // Call about once a second. It keeps the copy recent and, while the keys' shard has no leader,
   // sends it to the other nodes, which may have restarted. It may read from the disk.
   void refresh();
-  // Adds a key for later tickets if the newest one was stored before there was a data key. Call it
-  // only when every node has the data key.
+  // Adds a key for later tickets if the newest one was stored before there was a data key. During
+  // a rolling upgrade it has no effect.
   void replace_plain_signer();
   // False if the news is about something else.
   bool hear(std::string_view news);

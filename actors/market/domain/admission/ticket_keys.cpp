@@ -31,6 +31,7 @@ TicketKeys::Decision TicketKeys::decide(const State* state, const Command& comma
   if (const auto* add = std::get_if<Add>(&command)) {
     if (!state) return Done{{Added{add->key}}, {}};
     if (add->only_as_first) return Done{};
+    if (add->only_after_plain && state->keys.back().sealed_seed) return Done{};
     if (const SigningKey* known = state->find(add->key.number())) {
       if (known->public_key == add->key.public_key) return Done{};  // a retry
       return reject(Rejection::already_exists);
