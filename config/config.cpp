@@ -406,7 +406,8 @@ std::optional<std::string> jwt_key_warning(const Secrets& secrets) {
   if (trimmed(key, blanks_and_line_ends) != key)
     return "JWT_KEY starts or ends with whitespace, which is part of the key";
   if (key != *secrets.jwt_key)
-    return "JWT_KEY starts with a byte order mark, which is ignored: remove it";
+    return "JWT_KEY starts with a byte order mark, which is ignored: remove it. "
+           "In a cluster, restart all nodes without it before you upgrade";
   return std::nullopt;
 }
 

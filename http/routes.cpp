@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <format>
 #include <stdexcept>
 #include <utility>
 
@@ -114,6 +115,7 @@ Reply run_if_allowed(Context& context, const RouteEntry& entry, const Request& r
 asio::awaitable<Response> served(Context& context, RouteMetrics& metrics, const RouteEntry& entry,
                                  const Request& request) {
   const auto start = std::chrono::steady_clock::now();
+  request.shape = entry.body;
   Response response = co_await serve(run_if_allowed(context, entry, request));
   // A node that has not got its data yet does not know of which history it is.
   if (const auto why = response.status == 410 ? context.not_ready_because() : std::nullopt)
@@ -167,17 +169,49 @@ Context::Context(Market& the_market, RouteOptions the_options, RouteServices the
   if (options.auth.key.empty()) throw std::logic_error("the routes need a signing key");
 }
 
+Routes& Routes::on(std::string_view method, std::string_view pattern, FieldShape body, Route route,
+                   Conditions conditions, Repeats repeats) {
+  return add(method, pattern, {method, pattern, std::move(body), /*is_upload=*/false},
+             std::move(route), conditions, std::move(repeats));
+}
+
+Routes& Routes::on(std::string_view method, std::string_view pattern, FieldShape body, Route route,
+                   Repeats repeats) {
+  return on(method, pattern, std::move(body), std::move(route), Conditions::refused,
+            std::move(repeats));
+}
+
 Routes& Routes::on(std::string_view method, std::string_view pattern, Route route,
                    Conditions conditions, Repeats repeats) {
+  return on(method, pattern, takes(), std::move(route), conditions, std::move(repeats));
+}
+
+Routes& Routes::on(std::string_view method, std::string_view pattern, Route route,
+                   Repeats repeats) {
+  return on(method, pattern, takes(), std::move(route), Conditions::refused, std::move(repeats));
+}
+
+Routes& Routes::upload(std::string_view pattern, Route route, Repeats repeats,
+                       Conditions conditions) {
+  context_->uploads.on("PUT", pattern, {});
+  return add("PUT", pattern, {"PUT", pattern, takes(), /*is_upload=*/true}, std::move(route),
+             conditions, std::move(repeats));
+}
+
+Routes& Routes::add(std::string_view method, std::string_view pattern, KnownInput input,
+                    Route route, Conditions conditions, Repeats repeats) {
   RouteMetrics* metrics = &context_->metrics.route(method, pattern);
   auto& read = reads_[std::string{pattern}];
   if (!read) read = std::make_shared<Route>();
   if (method == "GET") *read = route;
-  route.take_only(KnownInput{method, pattern});
+  const KnownInput& known =
+      context_->inputs.try_emplace(std::format("{} {}", method, pattern), std::move(input))
+          .first->second;
+  route.take_only(known);
   router_.on(method, pattern,
              [context = context_, metrics,
               entry = RouteEntry{with_oversight(method, pattern, std::move(route)), conditions,
-                                 std::move(repeats), read}](const Request& request) {
+                                 std::move(repeats), read, &known.body()}](const Request& request) {
                return served(*context, *metrics, entry, request);
              });
   if (context_->options.origins.further.empty()) return *this;

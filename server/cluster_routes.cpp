@@ -44,8 +44,10 @@ void add_cluster_routes(http::Router& router, const std::shared_ptr<http::Contex
       routes.on("GET", "/api/admin/nodes",
                 {[route](http::Context&, const Request& request) { return route.handler(request); },
                  http::operator_only});
+    const auto body = cluster_bodies().find(route.path);
+    const bool has_body = route.method == "POST" && body != cluster_bodies().end();
     routes.on(
-        route.method, route.path,
+        route.method, route.path, has_body ? body->second : http::takes(),
         [route](http::Context& shared, const Request& request) {
           return if_allowed(shared, request, route);
         },

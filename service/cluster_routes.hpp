@@ -3,11 +3,13 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "http/front/json_body.hpp"
 #include "http/front/router.hpp"
 #include "service/cluster.hpp"
 #include "service/reply.hpp"
@@ -28,6 +30,9 @@ struct ClusterRoute {
   http::ReplyHandler handler;       // does not look who asks
   bool is_operators_alone = false;  // no program that runs the cluster for him may ask it
 };
+
+// The bodies that these routes take, by their path.
+[[nodiscard]] const std::map<std::string_view, http::FieldShape>& cluster_bodies();
 
 // For an application that has its own ways to know who asks. `part` and `runtime` outlive them.
 [[nodiscard]] std::vector<ClusterRoute> cluster_routes(ClusterPart& part, const Runtime& runtime,

@@ -65,7 +65,8 @@ usher_tests(search TIMEOUT 120 LINK usher_actors)
 usher_tests(shows TIMEOUT 300 LINK usher_actors)
 usher_tests(customers TIMEOUT 60 LINK usher_actors)
 # libjwt and cpp-httplib: second opinions.
-usher_tests(http TIMEOUT 600 LINK usher_http dep_jwt dep_httplib APART http/constant_time_test.cpp)
+usher_tests(http TIMEOUT 600 LINK usher_http dep_jwt dep_httplib dep_yaml
+            APART http/constant_time_test.cpp)
 target_sources(http_tests PRIVATE support/api_client.cpp)
 usher_tests(subscriptions TIMEOUT 120 LINK usher_subscriptions)
 target_sources(subscriptions_tests PRIVATE subscriptions/simulation.cpp)

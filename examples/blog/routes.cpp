@@ -175,12 +175,14 @@ Reply post_event(BlogService& blog, const Request& request) {
   const auto now = blog.node.door().runtime().clock.now_ms();
   if (const auto wait_s = blog.outside_events.refuse(request.client, now))
     co_return http::too_many_requests(*wait_s);
-  const auto body = co_await http::parse_body(request, {.keys_max = limits.event_keys_max});
+  static const auto shape = http::shape_of_names({"type", "data"});
+  const auto body = co_await http::parse_body(request, shape, {.keys_max = limits.event_keys_max});
   const auto type = http::text_between(body, "type", 1, limits.event_type_letters_max);
   if (!type || !std::all_of(type->begin(), type->end(), http::is_alpha))
     co_return wrong(http::must_be_between(http::code::bad_request, "type", 1,
                                           limits.event_type_letters_max, "letters"));
-  if (!body.find("data")) co_return wrong({http::code::bad_request, "Data is required", "data"});
+  if (!body["data"].is_given())
+    co_return wrong({http::code::bad_request, "Data is required", "data"});
   // It has been parsed once, so it is valid, and not too deep; but not all numbers fit a double.
   const auto event = Json::parse(request.body, nullptr, /*allow_exceptions=*/false);
   if (event.is_discarded())
@@ -206,11 +208,11 @@ Reply get_moderation(BlogService& blog, const Request&) {
 // PUT /moderation {running}, by the operator  ->  200 {running} | 400 | 401
 Reply put_moderation(BlogService& blog, const Request& request) {
   if (!http::has_bearer(request, blog.operator_token)) co_return http::not_authorized();
-  const auto body = co_await http::parse_body(request, {});
-  const auto* running = body.find("running");
-  if (!running || running->kind != http::JsonField::Kind::boolean)
+  static const auto shape = http::shape_of_names({"running"});
+  const auto body = co_await http::parse_body(request, shape);
+  if (!body["running"].is_boolean())
     co_return wrong({http::code::bad_request, "Running must be true or false", "running"});
-  blog.node.moderate(running->text == "true");
+  blog.node.moderate(body["running"].text() == "true");
   co_return co_await get_moderation(blog, request);
 }
 

@@ -65,31 +65,19 @@ Task<Seen<Account>> update_account(Context& context, AccountRow account, Account
       context.market.accounts.ask(account.id, std::move(command), context.ask_options()));
 }
 
-JsonDocument as_credentials(const JsonValue& body, std::string_view field) {
-  JsonDocument credentials;
-  credentials.open(JsonValue::Kind::object, {});
-  credentials.add(JsonValue::Kind::string, "email", "unused@example.com");
-  if (const auto password = body.find(field))
-    credentials.add(password->kind, "password", password->text);
-  credentials.close();
-  return credentials;
-}
-
-RouteTask<> require_password(Context& context, const Request& request, const JsonValue& body,
-                             std::string field, AccountRow account) {
+RouteTask<> require_password(Context& context, const Request& request, const Body& body,
+                             const Form<Credentials>& password, AccountRow account) {
   co_await charge_caller(context, request, Allowance::sign_ins, context.market.now());
-  const auto typed = validate_sign_in(as_credentials(body, field).root());
-  if (!typed)
-    co_return std::unexpected{
-        field_error(typed.error().front().code, typed.error().front().phrase, field)};
+  const auto typed = co_await password.read(body);
   co_return co_await refuse_wrong_password(context, request, address_of(account),
-                                           account.state.password_hash, *typed, field);
+                                           account.state.password_hash, typed,
+                                           password.shape().fields.front().name);
 }
 
-RouteTask<> require_code(Context& context, const JsonValue& body, AccountRow account) {
+RouteTask<> require_code(Context& context, const Body& body, AccountRow account) {
   constexpr std::size_t code_bytes_max = 64;
   if (!account.state.second_factor) co_return {};
-  const std::string typed = body.as_text("secondFactor").value_or("").substr(0, code_bytes_max);
+  const std::string typed = second_factor_form.read(body).value().substr(0, code_bytes_max);
   if (typed.empty()) {
     Response asks = field_error(
         code::second_factor_required,
@@ -101,11 +89,11 @@ RouteTask<> require_code(Context& context, const JsonValue& body, AccountRow acc
                                        account.id, typed);
 }
 
-RouteTask<> require_credentials(Context& context, const Request& request, const JsonValue& body,
-                                std::string field, AccountRow account) {
+RouteTask<> require_credentials(Context& context, const Request& request, const Body& body,
+                                const Form<Credentials>& password, AccountRow account) {
   constexpr DurationMs link_sign_in_ms = 15 * DurationMs{60'000};
   if (account.state.has_password()) {
-    co_await require_password(context, request, body, std::move(field), account);
+    co_await require_password(context, request, body, password, account);
   } else {
     if (!has_session_of(context, request, account.state))
       co_return std::unexpected{not_authorized()};

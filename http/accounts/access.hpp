@@ -11,6 +11,8 @@
 #include "actors/market/domain/outbox/mail.hpp"
 #include "actors/market/domain/sales/order.hpp"
 #include "base/json_writer.hpp"
+#include "http/accounts/account_forms.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/context.hpp"
 
 namespace usher::http {
@@ -25,15 +27,15 @@ Task<AccountRow> account_by_id(Context& context, UserId user);
 RouteTask<AccountRow> own_account(Context& context, const Request& request);
 Task<Seen<Account>> update_account(Context& context, AccountRow account, Account::Change change,
                                    std::string new_hash = {});
-// 400 or 429 unless the body's `field` is the account's password.
-RouteTask<> require_password(Context& context, const Request& request, const JsonValue& body,
-                             std::string field, AccountRow account);
+// 400 or 429 unless the field of `password` has the account's password.
+RouteTask<> require_password(Context& context, const Request& request, const Body& body,
+                             const Form<Credentials>& password, AccountRow account);
 // If the account has a second factor: 400, 403 or 429 unless the body's `secondFactor` is one of
 // its codes, which is then used up.
-RouteTask<> require_code(Context& context, const JsonValue& body, AccountRow account);
+RouteTask<> require_code(Context& context, const Body& body, AccountRow account);
 // Both of these. An account without a password needs a recent sign-in instead.
-RouteTask<> require_credentials(Context& context, const Request& request, const JsonValue& body,
-                                std::string field, AccountRow account);
+RouteTask<> require_credentials(Context& context, const Request& request, const Body& body,
+                                const Form<Credentials>& password, AccountRow account);
 // 403 unless the request's session began within `age_ms_max`.
 [[nodiscard]] std::expected<void, Response> require_recent_sign_in(const Context& context,
                                                                    const Request& request,
@@ -42,8 +44,6 @@ RouteTask<> require_credentials(Context& context, const Request& request, const 
 [[nodiscard]] bool has_session_of(const Context& context, const Request& request,
                                   const Account::State& account);
 
-// The body's `field` in the form that the sign-up and sign-in validators take.
-[[nodiscard]] JsonDocument as_credentials(const JsonValue& body, std::string_view field);
 void write_account_fields(JsonWriter& json, const Account::State& account);
 
 // It comes before the action, so that nothing happens unrecorded.

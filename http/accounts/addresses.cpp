@@ -7,9 +7,9 @@
 #include "actors/market/outbox/mail_outbox.hpp"
 #include "base/hex.hpp"
 #include "http/accounts/access.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
 #include "http/front/json.hpp"
@@ -38,13 +38,13 @@ Task<> mail_links(Invocation call, MailId id, Account::State account, std::strin
 }
 
 // POST /api/users/address {email, password}  ->  202 | 400 | 401 | 409 | 429 | 503
-Reply request_change(Context& context, const Request& request, const JsonValue& body,
+Reply request_change(Context& context, const Request& request, const Body& body,
                      const AccountRow& account) {
-  const auto email = co_await read_email(body);
+  const auto email = co_await email_form.read(body);
   if (!context.options.sends_mail()) co_return mail_is_off();
   if (!account.state.can_change_address())
     co_return problem(rejected_as(Rejection::address_not_changeable).error());
-  co_await require_credentials(context, request, body, "password", account);
+  co_await require_credentials(context, request, body, password_form, account);
   if (const auto wait_s = context.allowances[Allowance::buyers_mails].refuse(
           account.state.user.text, context.steady_now()))
     co_return too_many_requests(*wait_s);
@@ -60,9 +60,9 @@ Reply request_change(Context& context, const Request& request, const JsonValue& 
 
 // POST /api/users/address/complete {token, password}  ->  200 | 400 | 403 | 409 | 429 | 503
 // With the password, a link that went to a mistyped address does not give the account away.
-Reply complete_change(Context& context, const Request& request, const JsonValue& body) {
+Reply complete_change(Context& context, const Request& request, const Body& body) {
   const auto link = read_link_token(context.options.auth.key, MailKind::change_address,
-                                    body.as_text("token").value_or(""), context.market.now());
+                                    token_in(body), context.market.now());
   if (!link) co_return link_is_invalid();
   const auto account = co_await attempt(account_by_id(context, link->user));
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
@@ -73,7 +73,7 @@ Reply complete_change(Context& context, const Request& request, const JsonValue&
     co_return error_response(401, code::not_authorized,
                              phrase("This account has no password. Sign in with its present "
                                     "address, and then open this link again"));
-  co_await require_credentials(context, request, body, "password", *account);
+  co_await require_credentials(context, request, body, password_form, *account);
   if (is_done || account->state.blocked) co_return begin_session(context, 200, account->state);
   const TimeMs began = context.steady_now();
   const auto changed = co_await attempt(change_address(
@@ -88,14 +88,17 @@ Reply complete_change(Context& context, const Request& request, const JsonValue&
   co_return begin_session(context, 200, *changed->state);
 }
 
+const Form<std::string> language_form{
+    code::invalid_parameter, {{"language", [](const FormField& field, std::string& tag) {
+                                 tag = Language{field.as_text().value_or("")}.tag();
+                                 if (tag.empty())
+                                   field.report(phrase("The shop does not have this language"));
+                               }}}};
+
 // PUT /api/users/language {language}  ->  204 | 400 | 401 | 503
-Reply put_language(Context& context, const Request&, const JsonValue& body,
-                   const AccountRow& account) {
-  const Language language{body.as_text("language").value_or("")};
-  if (language.tag().empty())
-    co_return field_error(code::invalid_parameter, phrase("The shop does not have this language"),
-                          "language");
-  const Account::Command command = Account::SetLanguage{language.tag()};
+Reply put_language(Context& context, const Request&, const Body& body, const AccountRow& account) {
+  const auto tag = co_await language_form.read(body);
+  const Account::Command command = Account::SetLanguage{tag};
   co_await context.market.accounts.ask(account.id, command, context.ask_options());
   co_return no_content();
 }
@@ -105,9 +108,14 @@ Reply put_language(Context& context, const Request&, const JsonValue& body,
 
 void add_address_routes(Routes& routes) {
   using namespace address_routes;
-  routes.on("POST", "/api/users/address", {request_change, form_body, own_account})
-      .on("POST", "/api/users/address/complete", {complete_change, json_body}, harmless_repeats)
-      .on("PUT", "/api/users/language", {put_language, json_body, own_account});
+  routes
+      .on("POST", "/api/users/address", takes(email_form, password_form, second_factor_form),
+          {request_change, form_body, own_account})
+      .on("POST", "/api/users/address/complete",
+          takes(token_form, password_form, second_factor_form), {complete_change, json_body},
+          harmless_repeats)
+      .on("PUT", "/api/users/language", takes(language_form),
+          {put_language, json_body, own_account});
 }
 
 }  // namespace usher::http

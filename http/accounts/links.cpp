@@ -11,10 +11,10 @@
 #include "actors/market/sales/order_service.hpp"
 #include "http/accounts/access.hpp"
 #include "http/accounts/operators.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/reader.hpp"
 #include "http/core/repeats.hpp"
@@ -35,8 +35,8 @@ MailRequest link_mail(const Context& context, const Request& request) {
 
 // POST /api/users/link {email}  ->  202 | 400 | 409 | 429 | 503
 // It reads nothing about the address, so the answer is the same for all.
-Reply request_link(Context& context, const Request& request, const JsonValue& body) {
-  const auto email = co_await read_email(body);
+Reply request_link(Context& context, const Request& request, const Body& body) {
+  const auto email = co_await email_form.read(body);
   if (!can_name_account(email))
     co_return field_error(code::invalid_email, phrase("Email must be valid"), "email");
   if (!context.options.sends_mail()) co_return mail_is_off();
@@ -73,18 +73,22 @@ RouteTask<AccountRow> open_passwordless(Context& context, const Request& request
   co_return account;
 }
 
+// Only `true` counts.
+const Form<bool> removal_form{std::nullopt,
+                              {{"removePassword", [](const FormField& field, bool& removes) {
+                                  removes = field.is_boolean() && field.text() == "true";
+                                }}}};
+
 // Whether the password has to go. Whoever chose it may not be the reader of the mail.
-RouteTask<bool> takes_account_over(Context& context, const Request& request, const JsonValue& body,
+RouteTask<bool> takes_account_over(Context& context, const Request& request, const Body& body,
                                    AccountRow account) {
   if (account.state.is_proved || has_session_of(context, request, account.state)) co_return false;
-  if (const auto field = body.find("removePassword");
-      field && field->is_boolean() && field->text == "true")
-    co_return true;
-  if (!body.find("password"))
+  if (removal_form.read(body).value()) co_return true;
+  if (!body["password"].is_given())
     co_return std::unexpected{error_response(409, code::account_has_password,
                                              phrase("This address has an account with a password. "
                                                     "Enter the password, or have it removed"))};
-  co_await require_password(context, request, body, "password", std::move(account));
+  co_await require_password(context, request, body, password_form, std::move(account));
   co_return false;
 }
 
@@ -114,9 +118,9 @@ void write_orders(JsonWriter& json, const std::vector<OrderId>& orders) {
 
 // POST /api/users/link/complete {token, secondFactor?, password?, removePassword?}
 //   ->  200 | 400 | 403 | 409 | 429 | 503
-Reply complete_link(Context& context, const Request& request, const JsonValue& body) {
+Reply complete_link(Context& context, const Request& request, const Body& body) {
   const auto link = read_link_token(context.options.auth.key, MailKind::sign_in_link,
-                                    body.as_text("token").value_or(""), context.market.now());
+                                    token_in(body), context.market.now());
   if (!link || !can_name_account(link->new_address)) co_return link_is_invalid();
   const auto known = co_await attempt(account_by_address(context, link->new_address));
   if (!known && !is(known.error(), Rejection::not_found)) co_return problem(known.error());
@@ -194,8 +198,10 @@ RouteTask<> note_proof(Context& context, AccountRow account) {
 
 void add_link_routes(Routes& routes) {
   using namespace link_routes;
-  routes.on("POST", "/api/users/link", {request_link, link_limit, form_body})
-      .on("POST", "/api/users/link/complete", {complete_link, json_body}, claims_key)
+  routes.on("POST", "/api/users/link", takes(email_form), {request_link, link_limit, form_body})
+      .on("POST", "/api/users/link/complete",
+          takes(token_form, password_form, removal_form, second_factor_form),
+          {complete_link, json_body}, claims_key)
       .on("POST", "/api/users/me/guest-orders", {add_guest_orders, own_account}, harmless_repeats);
 }
 

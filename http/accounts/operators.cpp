@@ -6,9 +6,9 @@
 #include "actors/market/customers/operators.hpp"
 #include "actors/market/identity/identity_service.hpp"
 #include "http/accounts/access.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/sessions.hpp"
 #include "http/front/json.hpp"
@@ -41,8 +41,8 @@ Reply list(Context& context, const Request&) {
 
 // POST /api/admin/operators {email, reason}  ->  204 | 400 | 401 | 403 | 409 | 503
 // Anybody can sign up with another person's address, so the address must be proved.
-Reply add(Context& context, const Request& request, const JsonValue& body) {
-  const auto email = co_await read_email(body);
+Reply add(Context& context, const Request& request, const Body& body) {
+  const auto email = co_await email_form.read(body);
   const auto account = co_await attempt(account_by_address(context, email));
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
   if (!account || !account->state.is_active() ||
@@ -111,8 +111,10 @@ RouteTask<AccountRow> follow_operator_link(Context& context, const Request& requ
 
 void add_operator_routes(Routes& routes) {
   routes.on("GET", "/api/admin/operators", {operator_routes::list, operator_only})
-      .on("POST", "/api/admin/operators", {operator_routes::add, operator_only, json_body})
-      .on("DELETE", "/api/admin/operators/:id", {operator_routes::remove, operator_only});
+      .on("POST", "/api/admin/operators", takes(email_form, reason_form),
+          {operator_routes::add, operator_only, json_body})
+      .on("DELETE", "/api/admin/operators/:id", takes(reason_form),
+          {operator_routes::remove, operator_only});
 }
 
 }  // namespace usher::http

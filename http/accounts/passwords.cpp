@@ -17,9 +17,9 @@ namespace usher::http {
 namespace password_routes {
 namespace {
 
-RouteTask<AccountRow> linked_account(Context& context, const JsonValue& body, MailKind purpose) {
-  const auto link = read_link_token(context.options.auth.key, purpose,
-                                    body.as_text("token").value_or(""), context.market.now());
+RouteTask<AccountRow> linked_account(Context& context, const Body& body, MailKind purpose) {
+  const auto link =
+      read_link_token(context.options.auth.key, purpose, token_in(body), context.market.now());
   if (!link) co_return std::unexpected{link_is_invalid()};
   auto account = co_await attempt(account_by_id(context, link->user));
   if (!account && !is(account.error(), Rejection::not_found))
@@ -49,18 +49,14 @@ RouteTask<AccountRow> set_password(Context& context, const Request& request, std
   co_return changed;
 }
 
-Validated<Credentials> new_password(const Context& context, const JsonValue& body) {
-  return validate_sign_up(as_credentials(body, "password").root(), context.options.validation);
-}
-
 // POST /api/users/password {currentPassword, password, secondFactor?}  ->  200 | 400 | 401 | 403 |
 // 429
-Reply change(Context& context, const Request& request, const JsonValue& body,
+Reply change(Context& context, const Request& request, const Body& body,
              const AccountRow& account) {
   if (account.state.second_factor)
-    co_await new_password(context, body);  // before a code is used up
-  co_await require_credentials(context, request, body, "currentPassword", account);
-  const auto chosen = co_await new_password(context, body);
+    co_await new_password_form.read(body);  // before a code is used up
+  co_await require_credentials(context, request, body, current_password_form, account);
+  const auto chosen = co_await new_password_form.read(body);
   const auto changed =
       co_await set_password(context, request, chosen.password, account, not_authorized());
   co_return begin_session(context, 200, changed.state);
@@ -76,11 +72,9 @@ Reply offers_reset(Context& context, const Request&) {
 
 // POST /api/users/password-reset {email}  ->  202 | 400 | 409 | 429
 // The answer does not tell whether the account exists or has reached its limit.
-Reply request_reset(Context& context, const Request&, const JsonValue& body) {
+Reply request_reset(Context& context, const Request&, const Body& body) {
   if (!context.options.sends_mail()) co_return mail_is_off();
-  const std::string address{trimmed(body.as_text("email").value_or(""))};
-  if (!is_email(address))
-    co_return field_error(code::invalid_email, phrase("Email must be valid"), "email");
+  const auto address = co_await address_form.read(body);
   const auto account = co_await attempt(account_by_address(context, address));
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
   if (account) {
@@ -93,9 +87,9 @@ Reply request_reset(Context& context, const Request&, const JsonValue& body) {
 
 // POST /api/users/password-reset/complete {token, password, secondFactor?}  ->  200 | 400 | 403 |
 // 429
-Reply complete_reset(Context& context, const Request& request, const JsonValue& body) {
+Reply complete_reset(Context& context, const Request& request, const Body& body) {
   const auto account = co_await linked_account(context, body, MailKind::reset_password);
-  const auto chosen = co_await new_password(context, body);
+  const auto chosen = co_await new_password_form.read(body);
   co_await require_code(context, body, account);
   if (!account.state.confirmed && !has_session_of(context, request, account.state))
     co_await end_grants(context.call_by({}), account.state.user);
@@ -108,7 +102,7 @@ Reply complete_reset(Context& context, const Request& request, const JsonValue& 
 
 // POST /api/users/confirmation/complete {token}  ->  200 | 400 | 403
 // Without the account's session, the reader of the mail may have confirmed a stranger's sign-up.
-Reply complete_confirmation(Context& context, const Request& request, const JsonValue& body) {
+Reply complete_confirmation(Context& context, const Request& request, const Body& body) {
   const auto account = co_await linked_account(context, body, MailKind::confirm_address);
   const auto confirmed =
       co_await update_account(context, account, Account::Change::confirm_address);
@@ -122,11 +116,11 @@ Reply complete_confirmation(Context& context, const Request& request, const Json
 }
 
 // The first request has ended every session, so its repeat signs in with the new password.
-Reply sign_in_again(Context& context, const Request& request, const JsonValue& body, UserId user) {
+Reply sign_in_again(Context& context, const Request& request, const Body& body, UserId user) {
   const auto account = co_await account_by_id(context, std::move(user));
   if (account.state.closed) co_return not_authorized();
   const auto checked =
-      co_await attempt(require_password(context, request, body, "password", account));
+      co_await attempt(require_password(context, request, body, password_form, account));
   if (!checked && checked.error().status == 400)
     co_return problem(rejected_as(Rejection::key_reused).error());
   if (!checked) co_return checked.error();
@@ -134,15 +128,15 @@ Reply sign_in_again(Context& context, const Request& request, const JsonValue& b
   co_return begin_session(context, 200, account.state);
 }
 
-Reply replay_change(Context& context, const Request& request, const JsonValue& body) {
+Reply replay_change(Context& context, const Request& request, const Body& body) {
   const auto session = context.claimed_session(request);
   if (!session) co_return not_authorized();
   co_return co_await sign_in_again(context, request, body, session->user);
 }
 
-Reply replay_reset(Context& context, const Request& request, const JsonValue& body) {
+Reply replay_reset(Context& context, const Request& request, const Body& body) {
   const auto link = read_link_token(context.options.auth.key, MailKind::reset_password,
-                                    body.as_text("token").value_or(""), context.market.now());
+                                    token_in(body), context.market.now());
   if (!link) co_return link_is_invalid();
   co_return co_await sign_in_again(context, request, body, link->user);
 }
@@ -159,16 +153,19 @@ Reply request_confirmation(Context& context, const Request&, const AccountRow& a
 
 void add_password_routes(Routes& routes) {
   routes
-      .on("POST", "/api/users/password", {password_routes::change, json_body, own_account},
+      .on("POST", "/api/users/password",
+          takes(current_password_form, new_password_form, second_factor_form),
+          {password_routes::change, json_body, own_account},
           replayed_by({password_routes::replay_change, json_body}))
       .on("GET", "/api/users/password-reset", password_routes::offers_reset)
-      .on("POST", "/api/users/password-reset",
+      .on("POST", "/api/users/password-reset", takes(address_form),
           {password_routes::request_reset, sign_in_limit, json_body})
       .on("POST", "/api/users/password-reset/complete",
+          takes(token_form, new_password_form, second_factor_form),
           {password_routes::complete_reset, sign_in_limit, json_body},
           replayed_by({password_routes::replay_reset, json_body}))
       .on("POST", "/api/users/confirmation", {password_routes::request_confirmation, own_account})
-      .on("POST", "/api/users/confirmation/complete",
+      .on("POST", "/api/users/confirmation/complete", takes(token_form),
           {password_routes::complete_confirmation, json_body});
 }
 

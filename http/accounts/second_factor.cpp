@@ -56,23 +56,25 @@ Reply new_secret(Context& context, const Request&, const AccountRow& account) {
                          }));
 }
 
+const Form<std::string> first_code_form{std::nullopt, {{"code", {}, as::Text{}, itself}}};
+
 // POST /api/users/second-factor {token, code, password, secondFactor?}  ->  200 | 400 | 401 | 403 |
 // 429 | 503 It replaces an earlier one, whose code is `secondFactor`.
-Reply set_up(Context& context, const Request& request, const JsonValue& body,
+Reply set_up(Context& context, const Request& request, const Body& body,
              const AccountRow& account) {
   const std::string& key = context.options.auth.key;
-  const auto secret = read_enrolment_token(
-      key, account.state.user, body.as_text("token").value_or(""), context.market.now());
+  const auto secret =
+      read_enrolment_token(key, account.state.user, token_in(body), context.market.now());
   if (!secret)
     co_return field_error(code::invalid_link, phrase("This set-up has expired. Start again"),
                           "token");
   const auto made = enrol(context.options.second_factor_keys, *secret,
-                          body.as_text("code").value_or(""), context.market.now());
+                          first_code_form.read(body).value(), context.market.now());
   if (!made)
     co_return field_error(
         code::invalid_second_factor,
         phrase("The code is wrong. Check the time on your phone, and enter the next one"), "code");
-  co_await require_credentials(context, request, body, "password", account);
+  co_await require_credentials(context, request, body, password_form, account);
   const auto changed = co_await set_factor(context, account, made->factor);
   Response response =
       private_json(200, json_of([&](JsonWriter& json) {
@@ -87,7 +89,7 @@ Reply set_up(Context& context, const Request& request, const JsonValue& body,
 
 // DELETE /api/users/second-factor {password, secondFactor}  ->  204 | 400 | 401 | 403 | 409 | 429 |
 // 503
-Reply remove(Context& context, const Request& request, const JsonValue& body,
+Reply remove(Context& context, const Request& request, const Body& body,
              const AccountRow& account) {
   if (!account.state.second_factor) co_return no_content();
   const auto organisations = co_await organisations_of(context.call_by({}), account.state.user);
@@ -97,7 +99,7 @@ Reply remove(Context& context, const Request& request, const JsonValue& body,
           409, code::second_factor_missing,
           phrase("\"{0}\" requires a second factor. You can replace yours, but not remove it",
                  row.state.name));
-  co_await require_credentials(context, request, body, "password", account);
+  co_await require_credentials(context, request, body, password_form, account);
   const auto changed = co_await set_factor(context, account, std::nullopt);
   Response response = no_content();
   set_session_cookie(context, response, *changed.state, context.market.now());
@@ -123,11 +125,13 @@ void add_second_factor_routes(Routes& routes) {
   routes
       .on("POST", "/api/users/second-factor/secret", {new_secret, enrolling_account},
           harmless_repeats)
-      .on("POST", "/api/users/second-factor", {set_up, json_body, enrolling_account},
-          harmless_repeats)
-      .on("DELETE", "/api/users/second-factor",
+      .on("POST", "/api/users/second-factor",
+          takes(token_form, first_code_form, password_form, second_factor_form),
+          {set_up, json_body, enrolling_account}, harmless_repeats)
+      .on("DELETE", "/api/users/second-factor", takes(password_form, second_factor_form),
           {second_factor_routes::remove, json_body, own_account})
-      .on("DELETE", "/api/admin/accounts/:id/second-factor", {remove_as_operator, operator_only});
+      .on("DELETE", "/api/admin/accounts/:id/second-factor", takes(reason_form),
+          {remove_as_operator, operator_only});
 }
 
 }  // namespace usher::http

@@ -14,6 +14,7 @@
 #include "http/accounts/access.hpp"
 #include "http/core/context.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/form.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
@@ -22,7 +23,6 @@
 #include "http/core/validation.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
-#include "http/front/json_body.hpp"
 #include "http/page/page_view.hpp"
 
 namespace usher::http {
@@ -117,9 +117,9 @@ MadeOnce sign_up_once(const Context& context, const std::optional<std::string>& 
 }
 
 // POST /api/users/signup {email, password}  ->  201 | 400 | 422 | 429 | 503
-Reply sign_up(Context& context, const Request& request, const JsonValue& body) {
+Reply sign_up(Context& context, const Request& request, const Body& body) {
   Market& market = context.market;
-  const auto credentials = co_await validate_sign_up(body, context.options.validation);
+  const auto credentials = co_await sign_up_form.read(body);
   const auto key = co_await key_where(context.options.keys_on_every_write, request,
                                       context.options.idempotency_key_length_max);
   const Refusal in_use{Rejection::email_in_use, 0, {}};
@@ -170,7 +170,7 @@ std::optional<Response> past_sign_in_limit(Context& context, const Request& requ
   RateLimiter& sign_ins = context.allowances[Allowance::sign_ins];
   auto wait_s = sign_ins.refuse(request.client, context.market.now());
   if (!wait_s) return std::nullopt;
-  const auto typed = validate_sign_in(json_body(context, request).value_or(JsonValue{}));
+  const auto typed = sign_in_form.read(json_body(context, request).value_or(Body{}));
   if (typed && context.sign_in_guard->knows(typed->account.text, request.client))
     wait_s = sign_ins.refuse("account " + typed->account.text, context.market.now());
   if (!wait_s) return std::nullopt;
@@ -178,9 +178,9 @@ std::optional<Response> past_sign_in_limit(Context& context, const Request& requ
 }
 
 // POST /api/users/signin {email, password, secondFactor?}  ->  200 | 400 | 403 | 429 | 503
-Reply sign_in(Context& context, const Request& request, const JsonValue& body) {
+Reply sign_in(Context& context, const Request& request, const Body& body) {
   Market& market = context.market;
-  const auto credentials = co_await validate_sign_in(body);
+  const auto credentials = co_await sign_in_form.read(body);
 
   const auto name = co_await sign_in_name(context, credentials);
 
@@ -272,9 +272,11 @@ RouteTask<> refuse_wrong_password(Context& context, const Request& request, Emai
 }
 
 void add_user_routes(Routes& routes) {
-  routes.on("POST", "/api/users/signup", {sign_up, sign_up_limit, json_body}, claims_key)
-      .on("POST", "/api/users/signin", {sign_in, Guard{past_sign_in_limit}, json_body},
-          harmless_repeats)
+  routes
+      .on("POST", "/api/users/signup", takes(sign_up_form, second_factor_form),
+          {sign_up, sign_up_limit, json_body}, claims_key)
+      .on("POST", "/api/users/signin", takes(sign_in_form, second_factor_form),
+          {sign_in, Guard{past_sign_in_limit}, json_body}, harmless_repeats)
       .on("POST", "/api/users/signout", {sign_out, current_session}, harmless_repeats)
       .on("GET", "/api/users/currentuser", {get_current_user, current_session});
 }

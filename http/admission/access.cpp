@@ -30,10 +30,8 @@ Task<Seen<TicketKeys>> signing_keys(Context& context) {
   return context.market.admission.keys().get(/*may_be_cached=*/true, context.deadline());
 }
 
-RouteTask<Seen<Account>> account_named_in(Context& context, const JsonValue& body) {
-  const std::string email = body.as_text("email").value_or("");
-  Complaints complaints{complaint_of(code::invalid_email, phrase("Email must be valid"), "email")};
-  if (!is_email(email)) co_return std::unexpected{problem(complaints)};
+RouteTask<Seen<Account>> account_named_in(Context& context, const Body& body) {
+  const auto email = co_await address_form.read(body);
   // In the order that sign-in tries them.
   const std::array<Email, 2> names{former_account_name(email), account_name(email)};
   for (const Email& name : names) {
@@ -44,9 +42,8 @@ RouteTask<Seen<Account>> account_named_in(Context& context, const JsonValue& bod
     if (!account && !is(account.error(), Rejection::not_found))
       co_return std::unexpected{problem(account.error())};
   }
-  complaints[0] =
-      complaint_of(code::unknown_account, phrase("No account has this email address"), "email");
-  co_return std::unexpected{problem(complaints)};
+  co_return std::unexpected{
+      field_error(code::unknown_account, phrase("No account has this email address"), "email")};
 }
 
 RouteTask<> outlast_admission_caches() { return pause_for(AdmissionService::lag_ms_max); }
@@ -56,15 +53,13 @@ Response invalid_admission_field(std::string field, const Phrase& rule) {
   return field_error(code::invalid_parameter, std::move(message), std::move(field));
 }
 
-std::expected<std::string, Response> door_label_in(const JsonValue& body,
-                                                   const std::string& field) {
-  constexpr std::size_t label_length_max = 60;
-  const auto text = body.as_text(field);
-  if (text && count_code_points(*text) <= label_length_max &&
-      (text->empty() || !fault_of_line(*text)))
-    return *text;
-  return std::unexpected{invalid_admission_field(
-      field, phrase("one line of at most {0} characters", label_length_max))};
+void DoorLabel::read(const FormField& field, Value& value) const {
+  const auto text = field.as_text();
+  if (text && count_code_points(*text) <= length_max && (text->empty() || !fault_of_line(*text)))
+    value = *text;
+  else
+    field.report(phrase("{0} must be {1}", field.name(),
+                        phrase("one line of at most {0} characters", length_max)));
 }
 
 void add_admission_routes(Routes& routes) {

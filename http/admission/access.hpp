@@ -8,8 +8,9 @@
 #include "actors/market/admission/admission_service.hpp"
 #include "actors/market/domain/accounts/account.hpp"
 #include "base/json_writer.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/context.hpp"
-#include "http/front/json_body.hpp"
+#include "http/core/form.hpp"
 
 namespace usher::http {
 
@@ -19,29 +20,34 @@ RouteTask<Seen<Ticket>> amend_as_asked(Context& context, const Request& request,
 Task<Seen<TicketKeys>> ticket_keys(Context& context, bool may_be_cached = true);
 Task<Seen<TicketKeys>> signing_keys(Context& context);
 // The active account with the body's `email`; otherwise 400 or 503.
-RouteTask<Seen<Account>> account_named_in(Context& context, const JsonValue& body);
+RouteTask<Seen<Account>> account_named_in(Context& context, const Body& body);
 // Ends once no node can still use what it cached before the call.
 RouteTask<> outlast_admission_caches();
 
 [[nodiscard]] Response invalid_admission_field(std::string field, const Phrase& rule);
-// A name for a link or a device; empty if the field is absent.
-[[nodiscard]] std::expected<std::string, Response> door_label_in(const JsonValue& body,
-                                                                 const std::string& field);
+// The types of the door's fields (field_types.hpp).
 
+// A name for a link or a device, as it was sent.
+struct DoorLabel {
+  using Value = std::string;
+  static constexpr std::size_t length_max = 60;
+  void read(const FormField& field, Value& value) const;
+  [[nodiscard]] FieldShape shape() const {
+    return {.type = FieldShape::Type::text, .max = length_max};
+  }
+};
+
+// nullopt if it is absent or null.
 template <class AnId>
-std::expected<std::optional<AnId>, Response> optional_id(std::optional<std::string_view> text,
-                                                         const std::string& field) {
-  if (!text) return std::optional<AnId>{};
-  if (const auto id = AnId::parse(*text)) return id;
-  return std::unexpected{invalid_admission_field(field, phrase("24 hexadecimal digits"))};
-}
-template <class AnId>
-std::expected<std::optional<AnId>, Response> optional_id(const JsonValue& body,
-                                                         const std::string& field) {
-  const auto found = body.find(field);
-  if (!found || found->is_null()) return std::optional<AnId>{};
-  return optional_id<AnId>(found->text, field);
-}
+struct DoorId {
+  using Value = std::optional<AnId>;
+  void read(const FormField& field, Value& id) const {
+    id = AnId::parse(field.text());
+    if (!id && field.is_given() && !field.is_null())
+      field.report(phrase("{0} must be {1}", field.name(), phrase("24 hexadecimal digits")));
+  }
+  [[nodiscard]] FieldShape shape() const { return {.type = FieldShape::Type::text}; }
+};
 
 void add_pass_routes(Routes& routes);
 void add_check_in_routes(Routes& routes);

@@ -66,43 +66,67 @@ struct Attempt {
   }
 };
 
-std::expected<Ticket::Scan, Response> scan_in(Context& context, const JsonValue& body) {
-  const auto id = optional_id<ScanId>(body, "scanId");
-  if (!id) return std::unexpected{id.error()};
-  auto device = door_label_in(body, "device");
-  if (!device) return std::unexpected{device.error()};
-  // An age instead of a time, because a scanner's clock may be wrong.
-  DurationMs age = 0;
-  if (const auto field = body.find("ageMs")) {
-    const char* end = field->text.data() + field->text.size();
-    const auto read = std::from_chars(field->text.data(), end, age);
-    if (read.ec != std::errc{} || read.ptr != end || age < 0)
-      return std::unexpected{invalid_admission_field("ageMs", phrase("a whole number, 0 or more"))};
-  }
-  return Ticket::Scan{*id ? **id : ScanId{context.market.ids.new_ticket_id().bytes()},
-                      context.market.now() - std::min(age, scan_age_ms_max), *std::move(device)};
+struct ScanForm {
+  std::optional<ScanId> id;
+  std::string device;
+  DurationMs age_ms = 0;  // instead of a time, because a scanner's clock may be wrong
+  std::optional<ShowId> show;
+  std::optional<TicketId> ticket;
+  std::optional<CodeId> code_id;
+  std::optional<TicketCode> scanned;
+  bool is_late = false;
+  bool wants_details = false;
+};
+
+void read_age(const FormField& field, ScanForm& scan) {
+  if (!field.is_given()) return;
+  const std::string_view text = field.text();
+  const char* end = text.data() + text.size();
+  const auto read = std::from_chars(text.data(), end, scan.age_ms);
+  if (read.ec != std::errc{} || read.ptr != end || scan.age_ms < 0)
+    field.report(phrase("{0} must be {1}", field.name(), phrase("a whole number, 0 or more")));
 }
 
-std::expected<Attempt, Response> attempt_in(Context& context, const JsonValue& body,
-                                            const StaffLink& link) {
-  auto scan = scan_in(context, body);
-  if (!scan) return std::unexpected{scan.error()};
-  if (scan->device.empty()) scan->device = link.label;
-  const auto show = optional_id<ShowId>(body, "showId");
-  if (!show) return std::unexpected{show.error()};
-  Ticket::Staff staff{link.staff.seller, link.staff.show ? link.staff.show : *show};
-  const auto ticket = optional_id<TicketId>(body, "ticketId");
-  if (!ticket) return std::unexpected{ticket.error()};
-  if (*ticket && !body.find("code")) {
-    const auto code_id = optional_id<CodeId>(body, "codeId");
-    if (!code_id) return std::unexpected{code_id.error()};
-    return Attempt{**ticket, std::nullopt, *code_id, std::move(staff), *std::move(scan)};
-  }
-  const auto scanned = TicketCode::parse(body.as_text("code").value_or(""));
-  if (!scanned)
-    return std::unexpected{field_error(
-        code::code_malformed, phrase("This is not a ticket code, or it is incomplete"), "code")};
-  return Attempt{scanned->ticket, scanned, scanned->id, std::move(staff), *std::move(scan)};
+void read_code(const FormField& field, ScanForm& scan) {
+  if (scan.ticket && !field.is_given()) return;
+  scan.scanned = TicketCode::parse(field.as_text().value_or(""));
+  if (!scan.scanned)
+    return field.report(code::code_malformed,
+                        phrase("This is not a ticket code, or it is incomplete"));
+  scan.ticket = scan.scanned->ticket;
+  scan.code_id = scan.scanned->id;
+}
+
+Form<ScanForm>::Row true_or_else(std::string_view name, bool ScanForm::* flag) {
+  return {name,
+          [flag](const FormField& field, ScanForm& scan) { scan.*flag = field.text() == "true"; }};
+}
+
+const Form<ScanForm> scan_form{
+    code::invalid_parameter,
+    {{"scanId", {}, DoorId<ScanId>{}, &ScanForm::id},
+     {"device", {}, DoorLabel{}, &ScanForm::device},
+     {"ageMs", {}, as::described(FieldShape::Type::number, 0), read_age},
+     {"showId", {}, DoorId<ShowId>{}, &ScanForm::show},
+     {"ticketId", {}, DoorId<TicketId>{}, &ScanForm::ticket},
+     {"code", read_code},
+     Form<ScanForm>::Row{"codeId", {}, DoorId<CodeId>{}, &ScanForm::code_id}.when(
+         [](const ScanForm& scan) { return !scan.scanned; }),
+     true_or_else("late", &ScanForm::is_late),
+     true_or_else("details", &ScanForm::wants_details)},
+    Errors::first};
+
+Attempt attempt_by(Context& context, const ScanForm& form, const StaffLink& link) {
+  return {.ticket = form.ticket.value(),
+          .scanned = form.scanned,
+          .code_id = form.code_id,
+          .staff = {link.staff.seller, link.staff.show ? link.staff.show : form.show},
+          .scan = {form.id ? *form.id : ScanId{context.market.ids.new_ticket_id().bytes()},
+                   context.market.now() - std::min(form.age_ms, scan_age_ms_max),
+                   form.device.empty() ? link.label : form.device},
+          .has_scan_id = form.id.has_value(),
+          .is_late = form.is_late,
+          .wants_details = form.wants_details};
 }
 
 RouteTask<std::optional<ShowSummary>> show_if_any(Context& context, ShowId id) {
@@ -115,10 +139,8 @@ RouteTask<std::optional<ShowSummary>> show_if_any(Context& context, ShowId id) {
 RouteTask<Attempt> read_attempt(Context& context, const Request& request) {
   const auto body = co_await json_body(context, request);
   const auto link = co_await link_of(context, request);
-  auto attempt = co_await attempt_in(context, body, link);
-  attempt.has_scan_id = !body.as_text("scanId").value_or("").empty();
-  attempt.is_late = body.as_text("late") == "true";
-  attempt.wants_details = body.as_text("details") == "true";
+  const auto form = co_await scan_form.read(body);
+  Attempt attempt = attempt_by(context, form, link);
   attempt.show = co_await show_if_any(context, show_of(attempt.ticket));
   co_return attempt;
 }
@@ -279,7 +301,9 @@ Reply check_in(Context& context, const Request& request, Attempt& asked) {
 
 // DELETE /api/check-ins/:id?scanId  ->  204 | 400 | 401 | 403 | 404 | 503
 Reply undo(Context& context, const Request& request, const StaffLink& link) {
-  const auto scan = co_await optional_id<ScanId>(request.query_param("scanId"), "scanId");
+  const auto named = request.query_param("scanId");
+  const auto scan = named.and_then(ScanId::parse);
+  if (named && !scan) co_return invalid_admission_field("scanId", phrase("24 hexadecimal digits"));
   const auto id = co_await path_id<TicketId>(context, request);
   const Ticket::UndoCheckIn command{link.staff, scan};
   const auto version =
@@ -358,13 +382,12 @@ Reply list_tickets(Context& context, const Request& request, const StaffLink& li
 }
 
 // POST /api/door/look-up {email}  ->  200 | 400 | 401 | 503. A POST keeps the address out of logs.
-Reply look_up(Context& context, const Request& request, const JsonValue& body,
-              const StaffLink& link) {
+Reply look_up(Context& context, const Request& request, const Body& body, const StaffLink& link) {
   const auto user = co_await attempt(account_named_in(context, body));
   // An unknown address looks like one without tickets.
   if (!user && user.error().status != 400) co_return user.error();
   const auto guests = co_await guests_with(context.call_by({}), link.staff.seller,
-                                           body.as_text("email").value_or(""), link.staff.show);
+                                           address_form.read(body).value_or(""), link.staff.show);
   std::vector<TicketSelection> selections;
   for (const UserId& guest : guests)
     selections.push_back({TicketSelection::Kind::bought_by, guest});
@@ -386,14 +409,15 @@ Reply look_up(Context& context, const Request& request, const JsonValue& body,
 
 void add_check_in_routes(Routes& routes) {
   routes
-      .on("POST", "/api/check-ins", {check_in_routes::check_in, check_in_routes::read_attempt},
+      .on("POST", "/api/check-ins", takes(check_in_routes::scan_form),
+          {check_in_routes::check_in, check_in_routes::read_attempt},
           replayed_by({check_in_routes::replay_check_in, check_in_routes::read_attempt}))
       .on("DELETE", "/api/check-ins/:id", {check_in_routes::undo, check_in_routes::link_of},
           Conditions::judged)
       .on("GET", "/api/door/lists/:id", {check_in_routes::list_tickets, check_in_routes::link_of})
       .on("GET", "/api/door/lists/:id/names",
           {check_in_routes::list_names, check_in_routes::link_of, path_id<ShowId>})
-      .on("POST", "/api/door/look-up",
+      .on("POST", "/api/door/look-up", takes(address_form),
           {check_in_routes::look_up, json_body, check_in_routes::link_of}, harmless_repeats);
 }
 

@@ -89,11 +89,21 @@ Reply list_links(Context& context, const Request&, const UserId& seller) {
   co_return private_json(200, std::move(body));
 }
 
+struct WantedLink {
+  std::string label;
+  std::optional<ShowId> show;
+};
+
+const Form<WantedLink> link_form{code::invalid_parameter,
+                                 {{"label", {}, DoorLabel{}, &WantedLink::label},
+                                  {"showId", {}, DoorId<ShowId>{}, &WantedLink::show}},
+                                 Errors::first};
+
 // POST /api/staff-links {label?, showId?}  ->  201 | 400 | 401 | 404 | 409 | 503
-Reply add_link(bool is_replay, Context& context, const Request& request, const JsonValue& body,
+Reply add_link(bool is_replay, Context& context, const Request& request, const Body& body,
                const UserId& seller) {
-  const auto label = co_await door_label_in(body, "label");
-  const auto show_id = co_await optional_id<ShowId>(body, "showId");
+  const auto asked = co_await link_form.read(body);
+  const std::optional<ShowId>& show_id = asked.show;
   if (show_id) co_await show_summary_for(context.call_by(seller), Action::admit, *show_id);
   const auto caller = co_await user_or_key(context, request);
   const auto attempt = co_await attempt_of(context, request);
@@ -101,7 +111,7 @@ Reply add_link(bool is_replay, Context& context, const Request& request, const J
   const DoorStaffId record = record_for(wanted);
   const std::string token = staff_token(record, attempt.secret);
   const StaffLink granted{.id = StaffLinkId{attempt.id},
-                          .label = label,
+                          .label = asked.label,
                           .staff = wanted,
                           .digest = staff_token_digest(token),
                           .created_at = context.market.now(),
@@ -136,7 +146,7 @@ void add_door_credential_routes(Routes& routes) {
           replayed_by(credential_routes::list_keys))
       .on("GET", "/api/staff-links",
           {credential_routes::list_links, allowed_to(Action::manage_staff_links, seller_for)})
-      .on("POST", "/api/staff-links",
+      .on("POST", "/api/staff-links", takes(credential_routes::link_form),
           {std::bind_front(credential_routes::add_link, false), json_body,
            allowed_to(Action::manage_staff_links, seller_for)},
           replayed_by({std::bind_front(credential_routes::add_link, true), json_body,

@@ -20,6 +20,7 @@
 #include "http/core/sessions.hpp"
 #include "http/front/json.hpp"
 #include "http/sales/payment_access.hpp"
+#include "http/tickets/ticket_forms.hpp"
 
 namespace usher::http {
 namespace pass_routes {
@@ -93,7 +94,7 @@ Reply list_wallet(Context& context, const Request& request, const Session& sessi
 
 // The ticket in the path, for its holder. The ticket's actor checks the claim again.
 struct Holding {
-  JsonValue body;
+  Body body;
   Ticket::Claimant claimant;
   Pass pass;
 };
@@ -213,7 +214,7 @@ Response above_limit(Money limit, const Currency& currency) {
 
 // POST /api/tickets/:id/resale {price}  ->  200 | 400 | 401 | 404 | 409 | 410 | 503
 Reply offer_resale(Context& context, const Request& request, const Holding& holding) {
-  const auto price = co_await validate_price(holding.body, context.options.validation);
+  const auto price = co_await resale_form.read(holding.body);
   const Ticket::OfferResale offer = co_await resale_offer(
       context.call_by(holding.claimant.user), holding.pass, price, context.options.connect);
   const Ticket::State& ticket = holding.pass.ticket;
@@ -239,15 +240,9 @@ Reply end_resale(Context& context, const Request& request, const Holding& holdin
 }
 
 // PUT /api/tickets/:id/resale-cap {price}  ->  204 | 400 | 401 | 404 | 503
-Reply put_cap(Context& context, const Request& request, const JsonValue& body,
-              const UserId& seller) {
-  Ticket::CapResale command{seller, {}};
-  const auto field = body.find("price");
-  if (field && parse_money(field->text, context.options.currency()) == Money{}) {
-    command.cap = Money{};
-  } else if (!field || !field->is_null()) {
-    command.cap = co_await validate_price(body, context.options.validation);
-  }
+Reply put_cap(Context& context, const Request& request, const Body& body, const UserId& seller) {
+  const auto cap = co_await resale_cap_form.read(body);
+  const Ticket::CapResale command{seller, cap};
   const auto id = co_await path_id<TicketId>(context, request);
   co_await amend_as_asked(context, request, id, command);
   co_return no_content();
@@ -263,15 +258,15 @@ void add_pass_routes(Routes& routes) {
       .on("GET", "/api/tickets/:id/code", {pass_routes::get_code, pass_routes::holding_of})
       .on("POST", "/api/tickets/:id/code", {pass_routes::replace_code, pass_routes::holding_of},
           Conditions::judged, as_held_now)
-      .on("POST", "/api/tickets/:id/transfer", pass_routes::transfer, Conditions::judged,
-          as_held_now)
-      .on("POST", "/api/tickets/:id/resale", {pass_routes::offer_resale, pass_routes::holding_of},
+      .on("POST", "/api/tickets/:id/transfer", takes(address_form), pass_routes::transfer,
           Conditions::judged, as_held_now)
+      .on("POST", "/api/tickets/:id/resale", takes(resale_form),
+          {pass_routes::offer_resale, pass_routes::holding_of}, Conditions::judged, as_held_now)
       .on("DELETE", "/api/tickets/:id/resale", {pass_routes::end_resale, pass_routes::holding_of},
           Conditions::judged, as_held_now)
       .on("DELETE", "/api/tickets/:id/gift", {pass_routes::withdraw_gift, pass_routes::holding_of},
           Conditions::judged, as_held_now)
-      .on("PUT", "/api/tickets/:id/resale-cap",
+      .on("PUT", "/api/tickets/:id/resale-cap", takes(resale_cap_form),
           {pass_routes::put_cap, json_body, allowed_to(Action::manage_listing, seller_for)},
           Conditions::judged);
 }

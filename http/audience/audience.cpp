@@ -3,11 +3,12 @@
 
 #include "actors/market/audience/order_search.hpp"
 #include "actors/market/mail/mail_texts.hpp"
+#include "http/audience/audience_forms.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/downloads.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/json_views.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/repeats.hpp"
 #include "http/front/json.hpp"
 #include "http/page/page_head.hpp"
@@ -44,7 +45,7 @@ struct Draft {
 RouteTask<Draft> draft_in(Context& context, const Request& request) {
   const auto body = co_await form_body(context, request);
   const auto show = co_await own_show(context, request, Action::manage_show);
-  const auto message = co_await read_message(body);
+  const auto message = co_await message_form.read(body);
   if (!context.options.sends_mail())
     co_return std::unexpected{
         error_response(400, code::invalid_message, phrase("This shop sends no mail"))};
@@ -89,8 +90,10 @@ void add_audience_routes(Routes& routes) {
   routes
       .on("GET", "/api/shows/:id/messages",
           {list_messages, allowed_to(Action::manage_show, own_show)})
-      .on("POST", "/api/shows/:id/messages", post_message_route, replayed_by(post_message_route))
-      .on("POST", "/api/shows/:id/messages/preview", {preview_message, draft_in}, harmless_repeats);
+      .on("POST", "/api/shows/:id/messages", takes(message_form), post_message_route,
+          replayed_by(post_message_route))
+      .on("POST", "/api/shows/:id/messages/preview", takes(message_form),
+          {preview_message, draft_in}, harmless_repeats);
 }
 
 }  // namespace usher::http

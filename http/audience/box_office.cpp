@@ -7,13 +7,15 @@
 #include "actors/market/ledger/ledger_service.hpp"
 #include "actors/market/payments/payment_gateway.hpp"
 #include "http/accounts/access.hpp"
+#include "http/audience/audience_forms.hpp"
 #include "http/audience/cash_report.hpp"
 #include "http/baskets/access.hpp"
+#include "http/baskets/basket_forms.hpp"
 #include "http/codes/typed_code.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/downloads.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/reader.hpp"
 #include "http/core/sessions.hpp"
@@ -34,12 +36,12 @@ const SaleViewer as_seller{.is_seller = true};
 
 // POST /api/box-office/sales {showId, items | ticketIds, payment, code?, name?, email?, ...}
 //   ->  201 | 400 | 401 | 403 | 404 | 422 | 429 | 503
-Reply post_sale(Context& context, const Request& request, const JsonValue& body,
+Reply post_sale(Context& context, const Request& request, const Body& body,
                 const Principal& caller) {
-  auto wanted = co_await read_order_request(body);
-  wanted = co_await with_additions(std::move(wanted), body, context.options.validation,
+  auto wanted = co_await order_form.read(body);
+  wanted = co_await with_additions(std::move(wanted), body,
                                    /*is_at_counter=*/true);
-  auto counter = co_await read_counter_sale(body);
+  auto counter = co_await counter_sale_form.read(body);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   const ShowId id = wanted.show_id();
   const Invocation call = context.call_by(caller);
@@ -54,8 +56,10 @@ Reply post_sale(Context& context, const Request& request, const JsonValue& body,
   Parts asked = order_fingerprint(context, checkout.wanted, counter.contact);
   asked.emplace_back(name_of(counter.sale.tender));
   if (additions.pay_later) {
-    asked.emplace_back(body.text_of("payBy"));
-    additions.pay_by = co_await read_pay_by(body, show.occasion, context.market.now());
+    asked.emplace_back(body["payBy"].plain_text());
+    const PayBy from_now{&show.occasion, context.market.now()};
+    const auto pay_by = co_await pay_by_form.read(body, from_now);
+    additions.pay_by = pay_by.deadline;
   }
   const auto once = once_of(key, caller.user.value_or(show.seller).text,
                             "POST /api/box-office/sales", asked, context.deadline());
@@ -74,19 +78,18 @@ Reply post_sale(Context& context, const Request& request, const JsonValue& body,
 }
 
 // POST /api/orders/:id/move {moves: [{from, to}]}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
-Reply post_move(Context& context, const Request&, const JsonValue& body, const Principal& caller,
+Reply post_move(Context& context, const Request&, const Body& body, const Principal& caller,
                 const OrderId& id) {
-  const auto moves = co_await read_moves(body);
+  const auto moves = co_await moves_form.read(body);
   const auto order = co_await move_buyer(context.call_by(caller), id, moves);
   co_return co_await render_sale(context, id, order, as_seller);
 }
 
 // PUT /api/orders/:id/contact {name?, email?, address?, taxId?}, and DELETE to erase it
 //   ->  200 | 400 | 401 | 403 | 404 | 409 | 429 | 503
-Reply change_contact(Context& context, const Request& request, const JsonValue& body,
+Reply change_contact(Context& context, const Request& request, const Body& body,
                      const SaleAccess& sale) {
-  const JsonValue json = request.method == "PUT" ? body : JsonValue{};
-  const auto contact = co_await read_contact(json);
+  const auto contact = co_await contact_form.read(body);
   if (sale.order.state->is_from_box_office()) {
     const UserId& sender = sale.viewer.is_seller ? sale.seller : sale.order.state->buyer;
     co_await refuse_address(context, sender, contact);
@@ -136,8 +139,10 @@ void add_box_office_routes(Routes& routes) {
   using namespace box_office_routes;
   const Repeats as_it_is = replayed_by(replay_sale);
   routes
-      .on("POST", "/api/box-office/sales", {post_sale, can_issue_tickets, form_body, user_or_key},
-          claims_key)
+      .on("POST", "/api/box-office/sales",
+          takes(order_form, counter_sale_form, extras_form, answers_form, invoice_form, pay_by_form,
+                exchange_form),
+          {post_sale, can_issue_tickets, form_body, user_or_key}, claims_key)
       .on("GET", "/api/box-office/report",
           {get_report, allowed_to(Action::sell_at_counter, period_for)})
       .on("GET", "/api/box-office/owed",
@@ -146,9 +151,10 @@ void add_box_office_routes(Routes& routes) {
       .on("GET", "/api/box-office/reservations",
           {std::bind_front(list_orders, MoneyList::reserved),
            allowed_to(Action::sell_at_counter, seller_for), Paged{}})
-      .on("POST", "/api/orders/:id/move", {post_move, form_body, user_or_key, path_id<OrderId>},
-          as_it_is)
-      .on("PUT", "/api/orders/:id/contact", {change_contact, form_body, access_sale}, as_it_is)
+      .on("POST", "/api/orders/:id/move", takes(moves_form),
+          {post_move, form_body, user_or_key, path_id<OrderId>}, as_it_is)
+      .on("PUT", "/api/orders/:id/contact", takes(contact_form),
+          {change_contact, form_body, access_sale}, as_it_is)
       .on("DELETE", "/api/orders/:id/contact", {change_contact, json_body, access_sale}, as_it_is);
 }
 

@@ -8,9 +8,10 @@
 #include "actors/market/shows/show_summary.hpp"
 #include "http/accounts/access.hpp"
 #include "http/admission/admission_view.hpp"
+#include "http/audience/audience_forms.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
 #include "http/core/sessions.hpp"
@@ -29,9 +30,9 @@ Response link_response(const Context& context, const WriteAttempt& attempt) {
 }
 
 // POST /api/gifts {ticketIds, email?}  ->  201 | 400 | 401 | 403 | 404 | 409 | 410 | 429 | 503
-Reply post_gift(Context& context, const Request& request, const JsonValue& body,
+Reply post_gift(Context& context, const Request& request, const Body& body,
                 const Session& session) {
-  const auto gift = co_await read_gift(body);
+  const auto gift = co_await gift_form.read(body);
   if (!gift.email.empty() && !context.options.sends_mail()) co_return mail_is_off();
   if (const auto wait_s = context.allowances[Allowance::buyers_mails].refuse(session.user.text,
                                                                              context.steady_now()))
@@ -50,8 +51,7 @@ Reply replay_gift(Context& context, const Request& request, const Session&) {
 std::expected<GiftId, Response> gift_in(const Context& context, const Request& request) {
   const auto body = json_body(context, request);
   if (!body) return std::unexpected{problem(body.error())};
-  const auto link = read_signed_id(context.options.auth.key, TokenKind::gift,
-                                   body->as_text("token").value_or(""));
+  const auto link = read_signed_id(context.options.auth.key, TokenKind::gift, token_in(*body));
   if (!link) return std::unexpected{link_is_invalid()};
   return GiftId{link->id.bytes()};
 }
@@ -83,10 +83,11 @@ Reply post_acceptance(Context& context, const Request&, const AccountRow& accoun
 void add_gift_routes(Routes& routes) {
   using namespace gift_routes;
   routes
-      .on("POST", "/api/gifts", {post_gift, form_body, user_or_guest},
+      .on("POST", "/api/gifts", takes(gift_form), {post_gift, form_body, user_or_guest},
           replayed_by({replay_gift, user_or_guest}))
-      .on("POST", "/api/gifts/preview", {preview_gift, gift_in}, harmless_repeats)
-      .on("POST", "/api/gifts/accept", {post_acceptance, own_account, gift_in});
+      .on("POST", "/api/gifts/preview", takes(token_form), {preview_gift, gift_in},
+          harmless_repeats)
+      .on("POST", "/api/gifts/accept", takes(token_form), {post_acceptance, own_account, gift_in});
 }
 
 }  // namespace usher::http

@@ -6,10 +6,11 @@
 #include "actors/market/audience/contacts.hpp"
 #include "http/accounts/access.hpp"
 #include "http/baskets/access.hpp"
+#include "http/baskets/basket_forms.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/sessions.hpp"
 #include "http/front/json.hpp"
@@ -39,12 +40,12 @@ Reply post_visitor(Context& context, const Request&) {
 
 // POST /api/guests/orders {showId, items | ticketIds, name, email, code?, termsVersion?}
 //   ->  201 | 400 | 401 | 403 | 404 | 422 | 429 | 503
-Reply post_guest_order(Context& context, const Request& request, const JsonValue& body,
+Reply post_guest_order(Context& context, const Request& request, const Body& body,
                        const Session& session) {
   if (!is_visitor(session.user)) co_return not_authorized();
-  auto wanted = co_await read_order_request(body);
-  wanted = co_await with_additions(std::move(wanted), body, context.options.validation);
-  auto contact = co_await read_guest(body);
+  auto wanted = co_await order_form.read(body);
+  wanted = co_await with_additions(std::move(wanted), body);
+  auto contact = co_await guest_form.read(body);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
   const ShowId show = wanted.show_id();
@@ -69,10 +70,9 @@ Reply post_guest_order(Context& context, const Request& request, const JsonValue
 }
 
 // POST /api/orders/:id/claim {token}  ->  200 | 400 | 401 | 404 | 409 | 503
-Reply post_claim(Context& context, const Request&, const JsonValue& body, const Session& session,
+Reply post_claim(Context& context, const Request&, const Body& body, const Session& session,
                  const OrderId& id) {
-  const auto link =
-      co_await attempt(read_guest_token(context.call_by({}), body.as_text("token").value_or("")));
+  const auto link = co_await attempt(read_guest_token(context.call_by({}), token_in(body)));
   if (!link && !is(link.error(), Rejection::not_owner)) co_return problem(link.error());
   if (!link || link->id != id) co_return link_is_invalid();
   const auto order = co_await attempt(claim_order(context.call_by(session.user), id, link->epoch));
@@ -89,9 +89,10 @@ void add_guest_routes(Routes& routes) {
   using namespace guest_routes;
   routes.on("POST", "/api/guests", post_visitor, harmless_repeats)
       .on("POST", "/api/guests/orders",
+          takes(order_form, guest_form, extras_form, answers_form, terms_form, exchange_form),
           {post_guest_order, can_issue_tickets, form_body, user_or_visitor}, claims_key)
-      .on("POST", "/api/orders/:id/claim", {post_claim, json_body, signed_in, path_id<OrderId>},
-          replayed_by(replay_sale));
+      .on("POST", "/api/orders/:id/claim", takes(token_form),
+          {post_claim, json_body, signed_in, path_id<OrderId>}, replayed_by(replay_sale));
 }
 
 }  // namespace usher::http

@@ -9,10 +9,11 @@
 #include "actors/market/shows/local_time.hpp"
 #include "actors/market/tickets/ticket_service.hpp"
 #include "http/accounts/access.hpp"
+#include "http/audience/audience_forms.hpp"
 #include "http/audience/found_order.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/problem.hpp"
 #include "http/front/json.hpp"
@@ -112,8 +113,8 @@ Reply list_all_orders(Context& context, const Request& request) {
 
 // POST /api/seller/orders/search {text, showId?}  ->  200 | 400 | 401 | 403 | 503
 // It changes nothing. It is a POST so that no name or address is in a log.
-Reply search(Context& context, const Request&, const JsonValue& body, const UserId& seller) {
-  const auto wanted = co_await read_order_search(body);
+Reply search(Context& context, const Request&, const Body& body, const UserId& seller) {
+  const auto wanted = co_await search_form.read(body);
   auto found = co_await search_orders(context.call_by({}), seller, wanted.text, wanted.show);
   const auto knows_buyer = [&seller](const Order::State& order) {
     return is_searched(order, seller, {});
@@ -200,9 +201,10 @@ void add_order_table_routes(Routes& routes) {
   const auto seller = allowed_to(Action::view_sale, seller_for);
   routes.on("GET", "/api/seller/orders", {order_table_routes::list_orders, seller})
       .on("GET", "/api/admin/orders", {order_table_routes::list_all_orders, operator_only})
-      .on("POST", "/api/seller/orders/search", {order_table_routes::search, form_body, seller},
+      .on("POST", "/api/seller/orders/search", takes(search_form),
+          {order_table_routes::search, form_body, seller}, harmless_repeats)
+      .on("POST", "/api/admin/orders/search", takes(search_form, reason_form), search_all,
           harmless_repeats)
-      .on("POST", "/api/admin/orders/search", search_all, harmless_repeats)
       .on("GET", "/api/orders/:id/people", {get_people, access_sale});
 }
 

@@ -3,8 +3,8 @@
 #include "actors/market/audience/contacts.hpp"
 #include "actors/market/mail/recipient.hpp"
 #include "http/accounts/access.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
 #include "http/front/json.hpp"
@@ -50,8 +50,7 @@ Reply get_mail(Context& context, const Request&, const SaleAccess& sale) {
 }
 
 // POST /api/orders/:id/mail {reason?}  ->  202 | 401 | 403 | 404 | 409 | 429 | 503
-Reply post_mail(Context& context, const Request& request, const JsonValue&,
-                const SaleAccess& sale) {
+Reply post_mail(Context& context, const Request& request, const Body&, const SaleAccess& sale) {
   if (!context.options.sends_mail()) co_return mail_is_off();
   co_await refuse_mail(context, sale);
   const auto attempt = co_await attempt_of(context, request);
@@ -65,9 +64,9 @@ Reply post_mail(Context& context, const Request& request, const JsonValue&,
 
 // POST /api/orders/:id/address {email, reason?}  ->  200 | 400 | 401 | 403 | 404 | 409 | 429 | 503
 // A repeat gets no token, because the link that it comes with has been revoked.
-Reply post_address(Context& context, const Request& request, const JsonValue& body,
+Reply post_address(Context& context, const Request& request, const Body& body,
                    const SaleAccess& sale) {
-  const auto email = co_await read_email(body);
+  const auto email = co_await email_form.read(body);
   if (!context.options.sends_mail()) co_return mail_is_off();  // nobody would get the new codes
   co_await refuse_mail(context, sale);
   co_await audit_operator(context, request, AuditAction::correct_address, sale.id.hex());
@@ -87,8 +86,9 @@ Reply post_address(Context& context, const Request& request, const JsonValue& bo
 void add_support_routes(Routes& routes) {
   using namespace support_routes;
   routes.on("GET", "/api/orders/:id/mail", {get_mail, access_sale})
-      .on("POST", "/api/orders/:id/mail", {post_mail, json_body, access_sale})
-      .on("POST", "/api/orders/:id/address", {post_address, form_body, access_sale});
+      .on("POST", "/api/orders/:id/mail", takes(reason_form), {post_mail, json_body, access_sale})
+      .on("POST", "/api/orders/:id/address", takes(email_form, reason_form),
+          {post_address, form_body, access_sale});
 }
 
 }  // namespace usher::http

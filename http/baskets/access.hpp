@@ -22,8 +22,7 @@ struct Shopper {
   Contact contact = {};  // of a guest
 };
 // It checks staff's role, and the limits on the addresses that guests and staff enter.
-RouteTask<Shopper> shopper_of(Context& context, const JsonValue& body, Principal caller,
-                              UserId seller);
+RouteTask<Shopper> shopper_of(Context& context, const Body& body, Principal caller, UserId seller);
 // The token of a new order's link. It is empty unless the shopper is its guest.
 RouteTask<std::string> token_for(Context& context, const Shopper& shopper, OrderId order);
 
@@ -40,8 +39,7 @@ Task<NamedOrder> named_order(Invocation call, OrderWithToken order);
 
 // If the body has `exchange`, makes the checkout that of an exchange, and gives the contact of the
 // old order.
-RouteTask<std::optional<Contact>> add_exchange(Context& context, const JsonValue& body,
-                                               Principal caller, Checkout& checkout,
-                                               bool by_staff = false);
+RouteTask<std::optional<Contact>> add_exchange(Context& context, const Body& body, Principal caller,
+                                               Checkout& checkout, bool by_staff = false);
 
 }  // namespace usher::http

@@ -9,7 +9,7 @@
 
 #include "actors/market/domain/sales/payment.hpp"
 #include "actors/market/domain/venues/season.hpp"
-#include "http/core/validation.hpp"
+#include "http/core/form.hpp"
 
 namespace usher::http {
 
@@ -33,8 +33,7 @@ struct BasketForm {
   std::string token = {};  // or a payment method
   std::optional<Tender> counter = {};
 };
-[[nodiscard]] Validated<BasketForm> read_basket(const JsonValue& body,
-                                                const ValidationLimits& limits);
+extern const Form<BasketForm> basket_form;
 
 struct SurrenderForm {
   OrderWithToken order = {};
@@ -42,20 +41,16 @@ struct SurrenderForm {
   bool waives_fee = false;
   bool wants_gift_card = false;
 };
-// The field `exchange` of an order, if it has one.
-[[nodiscard]] Validated<std::optional<SurrenderForm>> read_exchange(const JsonValue& body);
-// {ticketIds?, giftCard?, waiveFee?}
-[[nodiscard]] Validated<SurrenderForm> read_return(const JsonValue& body);
+extern const Form<std::optional<SurrenderForm>> exchange_form;  // {exchange?}, of an order
+extern const Form<SurrenderForm> return_form;  // {ticketIds?, giftCard?, waiveFee?}
 
-[[nodiscard]] Validated<Season> read_season_form(const JsonValue& body, const SeasonId& id,
-                                                 const ValidationLimits& limits);
+extern const Form<Season> season_form;
 
 struct GiftCardForm {
   Money value;
   std::optional<Tender> counter = {};
 };
-[[nodiscard]] Validated<GiftCardForm> read_gift_card(const JsonValue& body,
-                                                     const ValidationLimits& limits);
-[[nodiscard]] Validated<std::string> read_gift_card_code(const JsonValue& body);
+extern const Form<GiftCardForm> gift_card_form;
+extern const Form<std::string> gift_card_code_form;
 
 }  // namespace usher::http

@@ -39,9 +39,9 @@ RouteTask<BasketRequest> request_of(Context& context, const Request& request,
 
 // POST /api/baskets/quotes {orders, giftCards?, payment?}  ->  200 | 400 | 401 | 403 | 404 | 409 |
 // 429 | 503
-Reply post_quote(Context& context, const Request& request, const JsonValue& body,
+Reply post_quote(Context& context, const Request& request, const Body& body,
                  const Principal& caller) {
-  const auto form = co_await read_basket(body, context.options.validation);
+  const auto form = co_await basket_form.read(body);
   const auto wanted = co_await request_of(context, request, form);
   const auto plan = co_await plan_basket(context.call_by(caller), wanted);
   co_return private_json(200, quote_json(plan, context.options.currency()));
@@ -49,9 +49,9 @@ Reply post_quote(Context& context, const Request& request, const JsonValue& body
 
 // POST /api/baskets {orders, giftCards?, due?, paymentMethod? | payment?, termsVersion?}
 //   ->  201 | 202 | 400 | 401 | 402 | 403 | 404 | 409 | 422 | 429 | 503
-Reply post_basket(Context& context, const Request& request, const JsonValue& body,
+Reply post_basket(Context& context, const Request& request, const Body& body,
                   const Principal& caller) {
-  const auto form = co_await read_basket(body, context.options.validation);
+  const auto form = co_await basket_form.read(body);
   const auto wanted = co_await request_of(context, request, form);
   const auto terms = co_await terms_in(context, body);
   const auto claimed = co_await attempt_of(context, request);
@@ -85,9 +85,9 @@ WantedSurrender surrender_in(const SaleAccess& sale, const SurrenderForm& form) 
 
 // POST /api/orders/:id/returns/quotes {ticketIds?, waiveFee?}  ->  200 | 400 | 401 | 403 | 404 |
 // 409 | 503
-Reply post_return_quote(Context& context, const Request&, const JsonValue& body,
+Reply post_return_quote(Context& context, const Request&, const Body& body,
                         const SaleAccess& sale) {
-  const auto form = co_await read_return(body);
+  const auto form = co_await return_form.read(body);
   const auto plan = co_await quote_return(context.call_by(sale.caller), surrender_in(sale, form));
   co_return private_json(200, json_of([&](JsonWriter& json) {
                            write_money(json.begin_object(), "amount", plan.basket.excess(),
@@ -99,9 +99,9 @@ Reply post_return_quote(Context& context, const Request&, const JsonValue& body,
 
 // POST /api/orders/:id/returns {ticketIds?, giftCard?, waiveFee?}
 //   ->  201 | 400 | 401 | 403 | 404 | 409 | 422 | 503
-Reply post_return(Context& context, const Request& request, const JsonValue& body,
+Reply post_return(Context& context, const Request& request, const Body& body,
                   const SaleAccess& sale) {
-  const auto form = co_await read_return(body);
+  const auto form = co_await return_form.read(body);
   const auto claimed = co_await attempt_of(context, request);
   WantedReturn wanted{surrender_in(sale, form), {OrderId{claimed.id}, claimed.is_repeat}};
   if (form.wants_gift_card) wanted.card_secret = claimed.secret;
@@ -141,11 +141,12 @@ void add_basket_routes(Routes& routes) {
   using namespace basket_routes;
   const Route pay{post_basket, can_issue_tickets, form_body, any_caller};
   const Route give_back{post_return, object_body, access_sale};
-  routes.on("POST", "/api/baskets", pay, replayed_by(pay))
-      .on("POST", "/api/orders/:id/returns", give_back, replayed_by(give_back))
-      .on("POST", "/api/orders/:id/returns/quotes", {post_return_quote, object_body, access_sale},
-          harmless_repeats)
-      .on("POST", "/api/baskets/quotes", {post_quote, form_body, any_caller}, harmless_repeats)
+  routes.on("POST", "/api/baskets", takes(basket_form, terms_form), pay, replayed_by(pay))
+      .on("POST", "/api/orders/:id/returns", takes(return_form), give_back, replayed_by(give_back))
+      .on("POST", "/api/orders/:id/returns/quotes", takes(return_form),
+          {post_return_quote, object_body, access_sale}, harmless_repeats)
+      .on("POST", "/api/baskets/quotes", takes(basket_form, terms_form),
+          {post_quote, form_body, any_caller}, harmless_repeats)
       .on("POST", "/api/baskets/:id/refunds", {post_basket_refund, access_sale},
           replayed_by(replay_sale));
 }

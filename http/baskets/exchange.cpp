@@ -18,10 +18,9 @@ Task<NamedOrder> named_order(Invocation call, OrderWithToken order) {
   co_return named;
 }
 
-RouteTask<std::optional<Contact>> add_exchange(Context& context, const JsonValue& body,
-                                               Principal caller, Checkout& checkout,
-                                               bool by_staff) {
-  const auto form = co_await read_exchange(body);
+RouteTask<std::optional<Contact>> add_exchange(Context& context, const Body& body, Principal caller,
+                                               Checkout& checkout, bool by_staff) {
+  const auto form = co_await exchange_form.read(body);
   if (!form) co_return std::nullopt;
   if (by_staff && !checkout.wanted.additions.basket_terms)
     co_return std::unexpected{

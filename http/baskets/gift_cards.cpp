@@ -15,10 +15,10 @@
 #include "http/accounts/access.hpp"
 #include "http/baskets/access.hpp"
 #include "http/baskets/basket_forms.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/downloads.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/reader.hpp"
 #include "http/core/repeats.hpp"
@@ -49,14 +49,12 @@ Reply get_offer(Context& context, const Request&, const UserId& seller) {
                          }));
 }
 
+const Form<bool> on_sale_form{code::invalid_gift_card,
+                              {{"onSale", phrase("OnSale"), as::Flag{as::required}, itself}}};
+
 // PUT /api/seller/gift-cards {onSale}  ->  200 | 400 | 401 | 403 | 409 | 503
-Reply put_offer(Context& context, const Request& request, const JsonValue& body,
-                const UserId& seller) {
-  const auto node = body.find("onSale");
-  if (!node || !node->is_boolean())
-    co_return field_error(code::invalid_gift_card, phrase("OnSale must be true or false"),
-                          "onSale");
-  const bool is_on = node->text == "true";
+Reply put_offer(Context& context, const Request& request, const Body& body, const UserId& seller) {
+  const bool is_on = co_await on_sale_form.read(body);
   if (is_on && context.market.payments.payout_rules().pays_out)
     co_return error_response(409, code::basket_refused,
                              phrase("Gift cards need a shop without payouts"));
@@ -68,9 +66,9 @@ Reply put_offer(Context& context, const Request& request, const JsonValue& body,
 
 // POST /api/sellers/:id/gift-cards {amount, name?, email?, payment?}
 //   ->  201 | 400 | 401 | 403 | 409 | 422 | 429 | 503
-Reply post_card(Context& context, const Request& request, const JsonValue& body,
+Reply post_card(Context& context, const Request& request, const Body& body,
                 const Principal& caller) {
-  const auto form = co_await read_gift_card(body, context.options.validation);
+  const auto form = co_await gift_card_form.read(body);
   const UserId seller{std::string{request.path_param("id")}};
   const auto shopper = co_await shopper_of(context, body, caller, seller);
   const auto claimed = co_await attempt_of(context, request);
@@ -129,8 +127,8 @@ Reply download_card(Context& context, const Request& request, const SaleAccess& 
 }
 
 // POST /api/gift-cards/balances {code}  ->  200 | 400 | 429 | 503
-Reply post_balance(Context& context, const Request& request, const JsonValue& body) {
-  const auto code = co_await read_gift_card_code(body);
+Reply post_balance(Context& context, const Request& request, const Body& body) {
+  const auto code = co_await gift_card_code_form.read(body);
   const auto card = co_await typed_card(context, request, code, "code");
   const UserId& seller = card.state.gift_card.value().seller;
   const bool is_staff = co_await is_staff_of(context, request, seller);
@@ -166,14 +164,16 @@ void add_gift_card_routes(Routes& routes) {
   const auto manager = allowed_to(Action::manage_invoices, seller_for);
   const Route order{post_card, can_issue_tickets, form_body, buyer_or_staff};
   routes.on("GET", "/api/seller/gift-cards", {get_offer, clerk})
-      .on("PUT", "/api/seller/gift-cards", {put_offer, form_body, manager},
+      .on("PUT", "/api/seller/gift-cards", takes(on_sale_form), {put_offer, form_body, manager},
           replayed_by({get_offer, manager}))
       .on("GET", "/api/seller/gift-cards/sold",
           {std::bind_front(list_cards, MoneyList::sold_gift_cards), clerk, Paged{}})
       .on("GET", "/api/gift-cards", {list_own_cards, signed_in, Paged{}})
-      .on("POST", "/api/sellers/:id/gift-cards", order, replayed_by(order))
+      .on("POST", "/api/sellers/:id/gift-cards", takes(gift_card_form, contact_form), order,
+          replayed_by(order))
       .on("GET", "/api/orders/:id/gift-card.pdf", {download_card, access_sale})
-      .on("POST", "/api/gift-cards/balances", {post_balance, form_body}, harmless_repeats);
+      .on("POST", "/api/gift-cards/balances", takes(gift_card_code_form), {post_balance, form_body},
+          harmless_repeats);
 }
 
 }  // namespace usher::http

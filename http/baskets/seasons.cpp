@@ -9,9 +9,11 @@
 #include "actors/market/shows/shared_reads.hpp"
 #include "actors/market/venues/venue_records.hpp"
 #include "http/accounts/access.hpp"
+#include "http/audience/audience_forms.hpp"
 #include "http/baskets/access.hpp"
 #include "http/baskets/basket_forms.hpp"
 #include "http/baskets/basket_view.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
@@ -105,9 +107,10 @@ Reply get_saved(Context& context, const Request&, const UserId& seller, const Se
 
 // PUT /api/seasons/:id {name, description?, onSale?, showIds, prices}  ->  200 | 400 | 401 | 403 |
 // 409 | 429 | 503
-Reply put_season(Context& context, const Request& request, const JsonValue& body,
-                 const UserId& seller, const SeasonId& id) {
-  const auto season = co_await read_season_form(body, id, context.options.validation);
+Reply put_season(Context& context, const Request& request, const Body& body, const UserId& seller,
+                 const SeasonId& id) {
+  const Season empty{id, {}};
+  const auto season = co_await season_form.read(body, empty);
   co_await charge_storage(context, request, seller, 1, request.body.size());
   co_await save_season(context.call_by(seller), seller, season);
   co_return co_await get_saved(context, request, seller, id);
@@ -132,21 +135,27 @@ Reply get_season(Context& context, const Request& request, const SeasonId& id) {
       200, season_on_sale_json(dates, free, context.options.currency(), context.market.now()));
 }
 
+// Only staff give it.
+const Form<std::string> by_basket_form{code::invalid_order,
+                                       {{"payment", [](const FormField& field, std::string&) {
+                                           if (!field.is_blank() && field.text() != "basket")
+                                             field.report(phrase("A season is paid by a basket"));
+                                         }}}};
+
 // POST /api/sellers/:seller/seasons/:id/orders {items, name?, email?, payment?, answers?, ...}
 //   ->  201 | 400 | 401 | 403 | 404 | 409 | 422 | 429 | 503
-Reply post_season_order(Context& context, const Request& request, const JsonValue& body,
+Reply post_season_order(Context& context, const Request& request, const Body& body,
                         const Principal& caller, const SeasonId& id) {
   const auto shopper = co_await shopper_of(context, body, caller, seller_in(request));
-  if (shopper.is_staff && body.text_of("payment") != "basket")
-    co_return field_error(code::invalid_order, phrase("A season is paid by a basket"), "payment");
+  co_await by_basket_form.read(body);
   const Invocation call = context.call_by(caller);
   const auto dates = co_await read_season(call, seller_in(request), id);
   if (!dates.season.is_on_sale && !shopper.is_staff) co_return not_found();
-  auto items = co_await read_order_request(body, dates.season.shows.front());
+  const OrderRequest first_night{dates.season.shows.front(), {}};
+  auto items = co_await items_form.read(body, first_night);
   if (!items.code.empty())
     co_return field_error(code::invalid_code, phrase("A code does not apply to a season"), "code");
-  items =
-      co_await with_additions(std::move(items), body, context.options.validation, shopper.is_staff);
+  items = co_await with_additions(std::move(items), body, shopper.is_staff);
   if (!items.additions.extras.empty())
     co_return field_error(code::invalid_order, phrase("A season cannot have extras"), "extras");
   if (items.additions.pay_later)
@@ -198,17 +207,30 @@ std::string renewals_json(const Request& request, const Renewals& done) {
   });
 }
 
+const Form<WantedRenewals> renewals_form{
+    std::nullopt,
+    {{"from",
+      {},
+      as::Text{},
+      [](WantedRenewals& wanted, const std::string& id) {
+        wanted.from = SeasonId::parse(id).value_or(SeasonId{});
+      }},
+     {"after", [](const FormField& field, WantedRenewals& wanted) {
+        if (!field.plain_text().empty()) wanted.after = field.text();
+      }}}};
+
 // POST /api/seasons/:id/renewals {from, payBy, after?}  ->  200 | 400 | 401 | 403 | 404 | 503
-Reply post_renewals(Context& context, const Request& request, const JsonValue& body,
+Reply post_renewals(Context& context, const Request& request, const Body& body,
                     const UserId& seller, const SeasonId& id) {
   const auto caller = co_await user_or_key(context, request);
   const Invocation call = context.call_by(caller);
   const auto dates = co_await read_season(call, seller, id);
   const auto start_of = [](const Seen<Show>& show) { return show.state->details.starts_at; };
   const Occasion first = std::ranges::min(dates.shows, {}, start_of).state->details.occasion();
-  WantedRenewals wanted{SeasonId::parse(body.text_of("from")).value_or(SeasonId{})};
-  wanted.pay_by = co_await read_pay_by(body, first, context.market.now());
-  if (const auto after = body.text_of("after"); !after.empty()) wanted.after = after;
+  auto wanted = co_await renewals_form.read(body);
+  const PayBy from_now{&first, context.market.now()};
+  const auto pay_by = co_await pay_by_form.read(body, from_now);
+  wanted.pay_by = pay_by.deadline;
   end_turn(request);
   const auto done = co_await reserve_renewals(call, dates, wanted);
   co_return private_json(200, renewals_json(request, done));
@@ -225,13 +247,17 @@ void add_season_routes(Routes& routes) {
                     path_id<SeasonId>};
   routes.on("GET", "/api/sellers/:id/offers", {std::bind_front(get_offers, offers)})
       .on("GET", "/api/seasons", {list_seasons, allowed_to(Action::view_sale, seller_for)})
-      .on("PUT", "/api/seasons/:id", {put_season, form_body, editor, path_id<SeasonId>},
+      .on("PUT", "/api/seasons/:id", takes(season_form),
+          {put_season, form_body, editor, path_id<SeasonId>},
           replayed_by({get_saved, editor, path_id<SeasonId>}))
       .on("DELETE", "/api/seasons/:id", {delete_season, editor, path_id<SeasonId>})
-      .on("POST", "/api/seasons/:id/renewals",
+      .on("POST", "/api/seasons/:id/renewals", takes(renewals_form, pay_by_form),
           {post_renewals, form_body, editor, path_id<SeasonId>}, harmless_repeats)
       .on("GET", "/api/sellers/:seller/seasons/:id", {get_season, path_id<SeasonId>})
-      .on("POST", "/api/sellers/:seller/seasons/:id/orders", order, replayed_by(order));
+      .on("POST", "/api/sellers/:seller/seasons/:id/orders",
+          takes(items_form, contact_form, by_basket_form, extras_form, answers_form, pay_later_form,
+                terms_form),
+          order, replayed_by(order));
 }
 
 }  // namespace usher::http

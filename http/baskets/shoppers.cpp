@@ -3,15 +3,25 @@
 #include "actors/market/admission/guest_links.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "http/baskets/access.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/sessions.hpp"
 #include "http/front/bearer.hpp"
 #include "http/sales/placing.hpp"
-#include "http/shows/form_reader.hpp"
 
 namespace usher::http {
+namespace shoppers {
+namespace {
+
+const Form<Contact> no_contact_form{
+    code::invalid_contact, {[](const FormField& form, Contact&) {
+      for (const char* name : {"name", "email", "address", "taxId", "country"})
+        form[name].refuse_if_set(phrase("can only be given by a guest or the box office"));
+    }}};
+
+}  // namespace
+}  // namespace shoppers
 
 RouteTask<Principal> buyer_or_staff(Context& context, const Request& request) {
   if (!has_kind(bearer_token(request).value_or(""), TokenKind::visitor))
@@ -20,23 +30,20 @@ RouteTask<Principal> buyer_or_staff(Context& context, const Request& request) {
   co_return Principal{visitor.user};
 }
 
-RouteTask<Shopper> shopper_of(Context& context, const JsonValue& body, Principal caller,
-                              UserId seller) {
+RouteTask<Shopper> shopper_of(Context& context, const Body& body, Principal caller, UserId seller) {
   Shopper shopper;
-  if (const auto payment = body.find("payment"); payment && !FormReader::is_blank(*payment)) {
+  if (!body["payment"].is_blank()) {
     shopper.is_staff = true;
     co_await authorise(context.call_by(caller), Action::sell_at_counter, seller);
-    shopper.contact = co_await read_contact(body);
+    shopper.contact = co_await contact_form.read(body);
     co_await refuse_address(context, seller, shopper.contact);
   } else if (!caller.user) {
     co_return std::unexpected{not_authorized()};
   } else if (is_visitor(*caller.user)) {
-    shopper.contact = co_await read_guest(body);
+    shopper.contact = co_await guest_form.read(body);
   } else {
-    FormReader form{body, code::invalid_contact};
-    form.refuse_given({"name", "email", "address", "taxId", "country"},
-                      phrase("can only be given by a guest or the box office"));
-    shopper.account = co_await form.finish(caller.user);
+    co_await shoppers::no_contact_form.read(body);
+    shopper.account = caller.user;
   }
   co_return shopper;
 }

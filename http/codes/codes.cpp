@@ -1,9 +1,10 @@
 // A seller's codes, and a show as a buyer with a code sees it.
 #include "actors/market/shows/productions/dates.hpp"
+#include "http/codes/code_forms.hpp"
 #include "http/codes/typed_code.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/repeats.hpp"
@@ -81,23 +82,22 @@ RouteTask<> refuse_scope(Context& context, UserId seller, const Voucher::Terms& 
 }
 
 // A form without times needs no zone, so a code can be switched off while other shards are down.
-RouteTask<CodeForm> code_in(Context& context, const JsonValue& body, UserId seller,
-                            const Voucher::State* current) {
-  std::string zone;
-  if (!body.text_of("validFrom").empty() || !body.text_of("validUntil").empty())
-    zone = co_await time_zone_of_form(context, body, std::move(seller));
-  co_return co_await read_code_form(body, current, context.options.validation, zone);
+RouteTask<CodeDraft> code_in(Context& context, const Body& body, UserId seller,
+                             const Voucher::State* current) {
+  CodeDraft start = current ? CodeDraft{current->terms, current->text, current} : CodeDraft{};
+  if (!body["validFrom"].is_blank() || !body["validUntil"].is_blank())
+    start.zone = co_await time_zone_of_form(context, body, std::move(seller));
+  co_return co_await code_form.read(body, std::move(start));
 }
 
 // POST /api/codes {code?, ...}  ->  201 | 400 | 401 | 403 | 409 | 503
 // A repeat finds its code, and a code that was edited since is answered with 409.
-Reply post_code(Context& context, const Request& request, const JsonValue& body,
-                const UserId& seller) {
+Reply post_code(Context& context, const Request& request, const Body& body, const UserId& seller) {
   auto form = co_await code_in(context, body, seller, nullptr);
-  co_await refuse_scope(context, seller, form.terms);
+  co_await refuse_scope(context, seller, form);
   const auto claimed = co_await attempt_of(context, request);
   if (form.text.empty()) form.text = made_up_code(claimed.secret);
-  const Voucher::Create create{seller, form.text, form.terms};
+  const Voucher::Create create{seller, form.text, form};
   const auto voucher = co_await create_code(context.call_by({}), create);
   Response response = code_response(context, 201, voucher.id, voucher.state);
   response.header("Location", "/api/codes/" + voucher.id.hex());
@@ -132,19 +132,18 @@ Reply get_code(Context& context, const Request&, const VoucherRow& row) {
 }
 
 // PUT /api/codes/:id  ->  200 | 400 | 401 | 403 | 404 | 412 | 503
-Reply put_code(Context& context, const Request&, const JsonValue& body, const VoucherRow& row) {
+Reply put_code(Context& context, const Request&, const Body& body, const VoucherRow& row) {
   const auto form = co_await code_in(context, body, row.state.seller, &row.state);
-  const auto in_scope = co_await attempt(refuse_scope(context, row.state.seller, form.terms));
-  if (!in_scope && form.terms.is_active)
-    co_return in_scope.error();  // any code can be switched off
-  const auto voucher = co_await edit_code(context.call_by({}), row, form.terms);
+  const auto in_scope = co_await attempt(refuse_scope(context, row.state.seller, form));
+  if (!in_scope && form.is_active) co_return in_scope.error();  // any code can be switched off
+  const auto voucher = co_await edit_code(context.call_by({}), row, form);
   co_return code_response(context, 200, row.id, *voucher.state);
 }
 
 // POST /api/shows/:id/code {code}  ->  200 | 400 | 404 | 429 | 503
 // It changes nothing. It is a POST so that the code is in no log.
-Reply try_code(Context& context, const Request& request, const JsonValue& body, const ShowId& id) {
-  const auto text = co_await read_typed_code(body);
+Reply try_code(Context& context, const Request& request, const Body& body, const ShowId& id) {
+  const auto text = co_await typed_code_form.read(body);
   std::optional<UserId> user;
   if (const auto session = context.claimed_session(request)) user = session->user;
   const auto found = co_await typed_code(context, request, user, id, text);
@@ -165,12 +164,14 @@ void add_code_routes(Routes& routes) {
   using namespace code_routes;
   const Route post_code_route{post_code, form_body, allowed_to(Action::manage_show, seller_for)};
   const Route get_code_route{get_code, own_code};
-  routes.on("POST", "/api/codes", post_code_route, replayed_by(post_code_route))
+  routes.on("POST", "/api/codes", takes(code_form), post_code_route, replayed_by(post_code_route))
       .on("GET", "/api/codes",
           {list_codes, allowed_to(Action::manage_show, seller_for), Paged{.has_large_rows = true}})
       .on("GET", "/api/codes/:id", get_code_route)
-      .on("PUT", "/api/codes/:id", {put_code, form_body, own_code}, replayed_by(get_code_route))
-      .on("POST", "/api/shows/:id/code", {try_code, form_body, path_id<ShowId>}, harmless_repeats);
+      .on("PUT", "/api/codes/:id", takes(code_form), {put_code, form_body, own_code},
+          replayed_by(get_code_route))
+      .on("POST", "/api/shows/:id/code", takes(typed_code_form),
+          {try_code, form_body, path_id<ShowId>}, harmless_repeats);
 }
 
 }  // namespace usher::http

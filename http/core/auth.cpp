@@ -20,9 +20,17 @@ constexpr std::string_view second_cookie_name = "session";
 // A request with more cookies of one name is an attack on our time.
 constexpr std::size_t cookies_of_a_name_max = 4;
 
+// Tokens from before there were session versions, and of accounts that never signed out, have none.
+constexpr const char* session_version_claim = "sv";
+constexpr const char* confirmed_claim = "confirmed";                   // true or absent
+constexpr std::uint64_t session_version_max = std::uint64_t{1} << 53;  // exact in every JSON
+
 // A text that is not JSON gives an object without members. The caller limits its size.
 JsonDocument json_object(std::string_view text) {
-  return parse_json(text, {.depth_max = text.size(), .json_only = false}).value_or(JsonDocument{});
+  static const FieldShape shape = shape_of_names({"jwt", "alg", "crit", "id", "email", "exp", "nbf",
+                                                  "iat", session_version_claim, confirmed_claim});
+  return parse_json(text, shape, {.depth_max = text.size(), .json_only = false})
+      .value_or(JsonDocument{});
 }
 
 JsonDocument json_part(std::string_view base64_text) {
@@ -30,33 +38,27 @@ JsonDocument json_part(std::string_view base64_text) {
 }
 
 std::optional<std::string> text_member(const JsonValue& object, const char* name) {
-  const auto found = object.find(name);
-  if (!found || !found->is_string()) return std::nullopt;
-  return std::string{found->text};
+  const auto found = object[name];
+  if (!found.is_string()) return std::nullopt;
+  return std::string{found.text()};
 }
 
 // NumericDate: seconds, possibly with a fraction, which is dropped.
 std::optional<std::int64_t> time_member(const JsonValue& object, const char* name) {
-  const auto found = object.find(name);
-  const auto seconds = found ? found->as_double() : std::nullopt;
+  const auto seconds = object[name].as_double();
   if (!seconds || std::abs(*seconds) >= 1e15) return std::nullopt;
   return static_cast<std::int64_t>(std::floor(*seconds));
 }
 
 // A member that is there but is not a time is a reason to refuse, not to ignore it.
 bool is_absent_or_time(const JsonValue& object, const char* name) {
-  return !object.contains(name) || time_member(object, name);
+  return !object[name].is_given() || time_member(object, name);
 }
 
-// Tokens from before there were session versions, and of accounts that never signed out, have none.
-constexpr const char* session_version_claim = "sv";
-constexpr const char* confirmed_claim = "confirmed";                   // true or absent
-constexpr std::uint64_t session_version_max = std::uint64_t{1} << 53;  // exact in every JSON
-
 std::optional<std::uint64_t> session_version(const JsonValue& payload) {
-  const auto found = payload.find(session_version_claim);
-  if (!found) return 0;
-  const auto version = found->as_unsigned();
+  const auto found = payload[session_version_claim];
+  if (!found.is_given()) return 0;
+  const auto version = found.as_unsigned();
   return version <= session_version_max ? version : std::nullopt;
 }
 
@@ -69,7 +71,7 @@ const std::string& usual_header() {
 bool is_known_header(std::string_view text) {
   if (text == usual_header()) return true;
   const auto header = json_part(text);
-  return text_member(header.root(), "alg") == "HS256" && !header.root().contains("crit");
+  return text_member(header.root(), "alg") == "HS256" && !header["crit"].is_given();
 }
 
 // nullopt unless a holder of the key has signed it and it is a session.
@@ -98,7 +100,7 @@ std::optional<Claims> signed_claims(const AuthOptions& options, std::string_view
                 time_member(payload, "exp"),
                 time_member(payload, "nbf")};
   claims.session.version = *version;
-  claims.session.is_confirmed = payload.contains(confirmed_claim);
+  claims.session.is_confirmed = payload[confirmed_claim].is_given();
   return claims;
 }
 
@@ -127,7 +129,7 @@ std::optional<Claims> claims_of_token(const AuthOptions& options, std::string_vi
 
 // What we have written ourselves, and so does cookie-session, needs no parser: each node of a
 // cluster reads each buyer's cookie once.
-std::optional<std::string> token_in(std::string_view holder) {
+std::optional<std::string> token_in_cookie(std::string_view holder) {
   constexpr std::string_view before = R"({"jwt":")", behind = R"("})";
   if (holder.starts_with(before)) {
     const auto rest = holder.substr(before.size());
@@ -149,7 +151,7 @@ std::optional<Claims> claims_of_cookie(const AuthOptions& options, std::string_v
     value = decoded;
   }
   const auto holder = from_base64(value);
-  const auto token = holder ? token_in(*holder) : std::nullopt;
+  const auto token = holder ? token_in_cookie(*holder) : std::nullopt;
   return token ? claims_of_token(options, *token) : std::nullopt;
 }
 

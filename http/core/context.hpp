@@ -15,6 +15,7 @@
 #include "http/core/allowances.hpp"
 #include "http/core/auth.hpp"
 #include "http/core/conditional.hpp"
+#include "http/core/known_input.hpp"
 #include "http/core/options.hpp"
 #include "http/core/route.hpp"
 #include "http/core/session_versions.hpp"
@@ -50,7 +51,8 @@ struct Context {
   const std::shared_ptr<SignInGuard> sign_in_guard;  // password workers outlive their request
   const std::shared_ptr<SessionVersions> session_versions;  // so do event streams
   PaymentCounters payment_counters;
-  Router uploads;  // the paths of Routes::upload(), without handlers
+  Router uploads;                            // the paths of Routes::upload(), without handlers
+  std::map<std::string, KnownInput> inputs;  // of each route, by its method and pattern
 
   // By its signature alone: http/core/sessions.hpp asks whether it has ended.
   [[nodiscard]] std::optional<Session> claimed_session(const Request& request) const {
@@ -102,25 +104,34 @@ struct RouteEntry {
   Conditions conditions = Conditions::refused;
   Repeats repeats = {};
   std::shared_ptr<const Route> read = {};  // the GET of the same pattern; may be null or empty
+  const FieldShape* body = nullptr;        // null: the path is unknown
 };
 
 class Routes {
  public:
   Routes(Router& router, std::shared_ptr<Context> context)
       : router_(router), context_(std::move(context)) {}
+  [[nodiscard]] const Context& context() const { return *context_; }
+
+  // `body` is made by takes() in form.hpp.
+  Routes& on(std::string_view method, std::string_view pattern, FieldShape body, Route route,
+             Conditions conditions = Conditions::refused, Repeats repeats = {});
+  Routes& on(std::string_view method, std::string_view pattern, FieldShape body, Route route,
+             Repeats repeats);
+
+  // These take no fields.
   Routes& on(std::string_view method, std::string_view pattern, Route route,
              Conditions conditions = Conditions::refused, Repeats repeats = {});
-  Routes& on(std::string_view method, std::string_view pattern, Route route, Repeats repeats) {
-    return on(method, pattern, std::move(route), Conditions::refused, std::move(repeats));
-  }
+  Routes& on(std::string_view method, std::string_view pattern, Route route, Repeats repeats);
+
   // A PUT whose body is a file, which may be larger than other bodies.
   Routes& upload(std::string_view pattern, Route route, Repeats repeats,
-                 Conditions conditions = Conditions::refused) {
-    context_->uploads.on("PUT", pattern, {});
-    return on("PUT", pattern, std::move(route), conditions, std::move(repeats));
-  }
+                 Conditions conditions = Conditions::refused);
 
  private:
+  Routes& add(std::string_view method, std::string_view pattern, KnownInput input, Route route,
+              Conditions conditions, Repeats repeats);
+
   Router& router_;
   std::shared_ptr<Context> context_;
   PathMethods methods_;

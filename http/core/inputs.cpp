@@ -2,10 +2,9 @@
 
 #include "actors/market/admission/admission_service.hpp"
 #include "http/core/problem.hpp"
-#include "http/events/subscription_forms.hpp"
 
 namespace usher::http {
-namespace guards {
+namespace route_inputs {
 namespace {
 
 std::optional<Response> unless_operator(Context& context, const Request& request) {
@@ -30,30 +29,50 @@ std::optional<Response> past_limit(Context& context, const Request& request) {
   return too_many_requests(*wait_s);
 }
 
-}  // namespace
-}  // namespace guards
+ParsedBody read_body(const Context& context, const Request& request, const BodyRules& rules) {
+  static const JsonDocument empty;
+  const FieldShape& shape = *request.shape;
+  const auto is_json = has_json(request, rules);
+  if (!is_json) return std::unexpected{is_json.error()};
+  if (*is_json && !request.json) {
+    auto document = parse_json(request.body, shape, rules);
+    if (!document) return std::unexpected{std::move(document.error())};
+    request.json = std::make_shared<const JsonDocument>(*std::move(document));
+  }
+  return Body{*is_json ? *request.json : empty, shape, context.options.validation};
+}
 
-const Guard operator_only{guards::unless_operator};
-const Guard token_only{guards::unless_token};
-const Guard can_issue_tickets{guards::unless_signing};
-const Guard sign_in_limit{guards::past_limit<Allowance::sign_ins>};
-const Guard sign_up_limit{guards::past_limit<Allowance::sign_ups>};
-const Guard link_limit{guards::past_limit<Allowance::links>};
+}  // namespace
+}  // namespace route_inputs
+
+const Guard operator_only{route_inputs::unless_operator};
+const Guard token_only{route_inputs::unless_token};
+const Guard can_issue_tickets{route_inputs::unless_signing};
+const Guard sign_in_limit{route_inputs::past_limit<Allowance::sign_ins>};
+const Guard sign_up_limit{route_inputs::past_limit<Allowance::sign_ups>};
+const Guard link_limit{route_inputs::past_limit<Allowance::links>};
 
 ParsedBody json_body(const Context& context, const Request& request) {
-  return read_json(request, context.options.body);
+  return route_inputs::read_body(context, request, context.options.body);
 }
 
 ParsedBody form_body(const Context& context, const Request& request) {
   BodyRules rules = context.options.body;
   rules.reads_any_type = true;
-  return read_json(request, rules);
+  return route_inputs::read_body(context, request, rules);
 }
 
-ParsedBody strict_body(const Context&, const Request& request) { return read_json(request, {}); }
+ParsedBody strict_body(const Context& context, const Request& request) {
+  return route_inputs::read_body(context, request, {});
+}
 
 ParsedBody object_body(const Context& context, const Request& request) {
-  return form_body(context, request).and_then(as_object);
+  ParsedBody body = form_body(context, request);
+  if (!body || body->is_object()) return body;
+  // As {} it could mean something else than was asked for, such as a replay from the start.
+  return std::unexpected{BodyError{
+      400, complaint_of(code::malformed_json,
+                        phrase("The body must be a JSON object whose numbers fit in 64 bits"))}};
 }
 
 }  // namespace usher::http

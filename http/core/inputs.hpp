@@ -4,8 +4,8 @@
 #include <string_view>
 
 #include "http/core/context.hpp"
+#include "http/core/form.hpp"
 #include "http/front/errors.hpp"
-#include "http/front/json_body.hpp"
 
 namespace usher::http {
 
@@ -18,7 +18,7 @@ extern const Guard can_issue_tickets;  // 503, before any money is taken
 
 // The body is parsed once, however often these are called. They differ only in the course's
 // profile, and only for a body that is not declared as JSON.
-using ParsedBody = std::expected<JsonValue, BodyError>;
+using ParsedBody = std::expected<Body, BodyError>;
 // Such a body counts as {}, as the course's clients expect.
 [[nodiscard]] ParsedBody json_body(const Context& context, const Request& request);
 // It is read as JSON.

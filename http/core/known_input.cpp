@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <nlohmann/json.hpp>
 #include <numeric>
 #include <ranges>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -40,20 +42,21 @@ std::size_t edits_between(std::string_view from, std::string_view to) {
 }
 
 // The known name that differs least, if it is a likely typo or a part of the other. Or else empty.
-std::string nearest_name(const JsonValue& known, const std::string& name) {
+std::string nearest_name(const FieldShape& known, const std::string& name) {
   constexpr std::size_t typos_max = 2, part_bytes_min = 3;
   const std::string given = folded(name);
   std::string nearest;
   std::size_t least = SIZE_MAX;
-  for (const JsonValue& each : known.children()) {
-    if (each.key.starts_with('=')) continue;
-    const std::string other = folded(std::string{each.key});
+  for (const FieldShape& each : known.fields) {
+    if (each.is_extra) continue;
+    const std::string other = folded(each.name);
     const std::size_t edits = edits_between(given, other);
     const std::size_t shorter = std::min(given.size(), other.size());
     const bool is_part =
         shorter >= part_bytes_min && (given.contains(other) || other.contains(given));
-    if (edits >= least || (!is_part && edits > std::min(typos_max, shorter / 2))) continue;
-    nearest = each.key;
+    if (!is_part && edits > std::min(typos_max, shorter / 2)) continue;
+    if (std::tie(edits, each.name) >= std::tie(least, nearest)) continue;
+    nearest = each.name;
     least = edits;
   }
   return nearest;
@@ -66,12 +69,12 @@ struct Check {
   [[nodiscard]] bool is_full() const { return complaints.size() >= complaints_max; }
 
   // A name that begins with `_` is a client's way around caches.
-  void query(const Request& request, const JsonValue& known) {
+  void query(const Request& request, const FieldShape& known) {
     std::vector<std::string_view> seen;
     for (const auto& [name, value] : request.query) {
       if (is_full()) return;
       if (name.empty() || name.starts_with('_')) continue;
-      if (!known.contains(name) && !(takes_reason && name == "reason")) {
+      if (!known.find(name) && !(takes_reason && name == "reason")) {
         const std::string shown = shown_name(name), nearest = nearest_name(known, shown);
         complaints.push_back(complaint_of(
             code::unknown_parameter,
@@ -87,40 +90,9 @@ struct Check {
     }
   }
 
-  // A resource that is sent back has several read-only fields. One alone was meant to be stored.
-  void body(const JsonValue& root, const JsonValue& known) {
-    fields(root, known, {});
-    if (!complaints.empty()) return;
-    const auto members = root.children();
-    const auto is_read_only = [&](const JsonValue& member) {
-      return known.contains('=' + std::string{member.key});
-    };
-    const auto first = std::ranges::find_if(members, is_read_only);
-    if (first != members.end() && first->key != "id" && first->key != "version" &&
-        std::none_of(first + 1, members.end(), is_read_only))
-      complaints.push_back(complaint_of(
-          code::unknown_field, phrase("The field {0} is read-only", std::string{first->key}),
-          std::string{first->key}));
-  }
-
-  // `path` names the value, such as "items[0]". It is empty for the body.
-  void fields(const JsonValue& value, const JsonValue& known, const std::string& path) {
-    if (!known.is_object()) return;
-    for (const auto& [index, child] : value.children() | std::views::enumerate) {
-      if (is_full()) return;
-      if (value.is_object())
-        field(child, known, path.empty() ? path : path + '.');
-      else if (child.is_object() && !child.packed.empty())
-        fields(child, known, path + '[' + std::to_string(index) + ']');
-    }
-  }
-
-  void field(const JsonValue& member, const JsonValue& known, const std::string& prefix) {
-    if (const auto inner = known.find(member.key); inner && !member.key.starts_with('='))
-      return fields(member, *inner, prefix + std::string{member.key});
-    if (known.contains('=' + std::string{member.key})) return;
-    if (takes_reason && prefix.empty() && member.key == "reason") return;
-    const std::string name = shown_name(member.key), nearest = nearest_name(known, name);
+  void unknown_field(const std::string& prefix, std::string_view given, const FieldShape& known) {
+    if (is_full()) return;
+    const std::string name = shown_name(given), nearest = nearest_name(known, name);
     complaints.push_back(complaint_of(
         code::unknown_field,
         nearest.empty()
@@ -128,32 +100,69 @@ struct Check {
             : phrase("There is no field {0}. Did you mean {1}?", prefix + name, nearest),
         prefix + name));
   }
+
+  // A resource that is sent back has several read-only fields. One alone was meant to be stored.
+  void fields(const Body& body) {
+    for (const JsonDocument::Unknown& each : body.document().unknown)
+      unknown_field(each.prefix, each.name, *each.object);
+    std::vector<std::string> read_only;
+    for (const FieldShape& field : body.shape().fields) {
+      if (!field.is_extra || !body[field.name].is_given()) continue;
+      if (field.name != "reason")
+        read_only.push_back(field.name);
+      else if (!takes_reason)
+        unknown_field("", field.name, body.shape());
+    }
+    if (!complaints.empty() || read_only.size() != 1) return;
+    if (const std::string& name = read_only.front(); name != "id" && name != "version")
+      complaints.push_back(
+          complaint_of(code::unknown_field, phrase("The field {0} is read-only", name), name));
+  }
 };
 
-}  // namespace
-}  // namespace known_input
+// NOLINTNEXTLINE(misc-no-recursion): the forms bound its depth
+void add_read_only(FieldShape& written, const JsonValue& resource) {
+  for (const std::string_view name : resource.names()) {
+    const auto field = std::ranges::find(written.fields, name, &FieldShape::name);
+    if (field == written.fields.end())
+      written.fields.push_back({.name = std::string{name}, .is_extra = true});
+    else if (!field->fields.empty())
+      add_read_only(*field, resource[name]);
+  }
+}
 
-KnownInput::KnownInput(std::string_view method, std::string_view pattern) {
+JsonValue description_of(std::string_view method, std::string_view pattern) {
   // Stripe decides what its events contain, and a monitor may add anything to /healthz.
-  if (!pattern.starts_with("/api/") || pattern == "/api/payments/webhook") return;
-  static const JsonDocument operations = parse_json(api_inputs_json).value();
+  if (!pattern.starts_with("/api/") || pattern == "/api/payments/webhook") return {};
+  static const JsonTree operations = JsonTree::parse(api_inputs_json);
   std::string name = std::string{method} + ' ';
   for (const auto segment : pattern.substr(1) | std::views::split('/')) {
     const std::string_view text{segment};
     name.append(1, '/').append(text.starts_with(':') ? ":" : text);
   }
-  described_ = operations.root().find(name);
+  return JsonValue{operations}[name];
 }
 
-Complaints KnownInput::complaints_about(const Request& request, const BodyRules& rules,
+}  // namespace
+}  // namespace known_input
+
+KnownInput::KnownInput(std::string_view method, std::string_view pattern, FieldShape body,
+                       bool is_upload)
+    : body_(std::move(body)) {
+  const JsonValue described = known_input::description_of(method, pattern);
+  checks_query_ = described.is_given();
+  checks_body_ = described.is_given() && !is_upload;
+  for (const std::string_view name : described["query"].names())
+    query_.fields.push_back({std::string{name}});
+  known_input::add_read_only(body_, described["resource"]);
+  if (!body_.find("reason")) body_.fields.push_back({.name = "reason", .is_extra = true});
+}
+
+Complaints KnownInput::complaints_about(const Request& request, const Body& body,
                                         bool takes_reason) const {
-  if (!described_) return {};
   known_input::Check check{takes_reason};
-  if (!request.query.empty()) check.query(request, described_->find("query").value());
-  if (request.body.empty()) return std::move(check.complaints);
-  if (const JsonValue known = described_->find("body").value(); known.is_object())
-    if (const auto body = read_json(request, rules); body && body->is_object())
-      check.body(*body, known);
+  if (checks_query_) check.query(request, query_);
+  check.fields(body);
   return std::move(check.complaints);
 }
 

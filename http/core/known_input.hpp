@@ -1,29 +1,34 @@
-// Refuses the query parameters and body fields that docs/openapi.yaml does not give an operation,
-// because its handler would ignore them.
+// Refuses the query parameters and body fields that an operation does not have, because its handler
+// would ignore them. The fields are those of its forms, and docs/openapi.yaml has the parameters.
 #pragma once
 
-#include <optional>
 #include <string_view>
 
-#include "http/front/json_body.hpp"
-#include "http/front/json_value.hpp"
+#include "http/core/form.hpp"
 #include "http/front/message.hpp"
 
 namespace usher::http {
 
 class KnownInput {
  public:
-  KnownInput() = default;  // takes anything
-  // `pattern` is the router's. An operation that is not described takes anything.
-  KnownInput(std::string_view method, std::string_view pattern);
+  // `pattern` is the router's. An operation that is not described takes anything, and so does the
+  // body of an upload.
+  KnownInput(std::string_view method, std::string_view pattern, FieldShape body, bool is_upload);
 
-  // Empty if all names are known. A body that is not JSON is left to the route. An operator may add
-  // a `reason` to any request, for the audit log.
-  [[nodiscard]] Complaints complaints_about(const Request& request, const BodyRules& rules,
+  // With the extra fields: the read-only ones of a resource that is sent back, and the `reason`
+  // that an operator may add to any request, for the audit log.
+  [[nodiscard]] const FieldShape& body() const { return body_; }
+  [[nodiscard]] bool checks_body() const { return checks_body_; }
+
+  // Empty if all names are known.
+  [[nodiscard]] Complaints complaints_about(const Request& request, const Body& body,
                                             bool takes_reason) const;
 
  private:
-  std::optional<JsonValue> described_;
+  FieldShape query_;
+  FieldShape body_;
+  bool checks_query_ = false;
+  bool checks_body_ = false;
 };
 
 }  // namespace usher::http

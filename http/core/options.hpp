@@ -9,9 +9,9 @@
 #include "actors/market/domain/ids.hpp"
 #include "http/accounts/sign_in_guard.hpp"
 #include "http/core/auth.hpp"
+#include "http/core/form.hpp"
 #include "http/core/origin.hpp"
 #include "http/core/validation.hpp"
-#include "http/front/json_body.hpp"
 #include "http/front/rate_limit.hpp"
 
 namespace usher::http {

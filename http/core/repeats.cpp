@@ -57,31 +57,20 @@ std::string route_name(const Request& request) {
   return request.method + ' ' + path;
 }
 
-// Hashes of this form are stored, so it must stay as it is: with sorted keys, and with numbers as
-// this library prints them. NOLINTNEXTLINE(misc-no-recursion): BodyRules::depth_max bounds it
-nlohmann::json canonical_form(const JsonValue& value) {
-  if (value.is_null()) return nullptr;
-  if (value.is_string()) return value.text;
-  if (!value.is_array() && !value.is_object())
-    return nlohmann::json::parse(value.text, nullptr, /*allow_exceptions=*/false);
-  auto all = value.is_array() ? nlohmann::json::array() : nlohmann::json::object();
-  for (const JsonValue& child : value.children())
-    (value.is_array() ? all.emplace_back() : all[std::string{child.key}]) = canonical_form(child);
-  return all;
-}
-
 // Passwords are left out, because this hash is fast. A replay that starts a session checks them.
+// These hashes are stored, so the JSON must stay as it is: with sorted keys, and with numbers as
+// this library prints them.
 std::string body_hash(const Context& context, const Request& request) {
   constexpr std::size_t parsed_bytes_max = 256 * 1024;
-  const bool is_about_account = route_name(request).contains(" api/users/");
-  if (request.body.size() <= parsed_bytes_max)
-    if (const auto body = object_body(context, request)) {
-      nlohmann::json canonical = canonical_form(*body);
-      canonical.erase("password");
-      canonical.erase("currentPassword");
-      canonical.erase("secondFactor");
-      return keyed_hash(context, canonical.dump());
+  if (request.body.size() <= parsed_bytes_max && object_body(context, request)) {
+    auto json = nlohmann::json::parse(request.body.empty() ? "{}" : request.body, nullptr,
+                                      /*allow_exceptions=*/false);
+    if (json.is_object()) {
+      for (const char* secret : {"password", "currentPassword", "secondFactor"}) json.erase(secret);
+      return keyed_hash(context, json.dump());
     }
+  }
+  const bool is_about_account = route_name(request).contains(" api/users/");
   return is_about_account ? std::string{} : keyed_hash(context, request.body);
 }
 

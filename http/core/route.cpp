@@ -2,6 +2,8 @@
 
 #include "http/accounts/operators.hpp"
 #include "http/core/context.hpp"
+#include "http/core/inputs.hpp"
+#include "http/core/known_input.hpp"
 #include "http/core/partial_lists.hpp"
 #include "http/front/errors.hpp"
 
@@ -12,16 +14,19 @@ Reply reply_with(Response response) { co_return response; }
 
 }  // namespace
 
-std::expected<void, Response> route_detail::refuse_unknown(const KnownInput& known,
+std::expected<void, Response> route_detail::refuse_unknown(const KnownInput* known,
                                                            const Context& context,
                                                            const Request& request) {
   // The course's contract ignores other fields and parameters.
-  if (context.options.pages.any_parameters || (request.query.empty() && request.body.empty()))
+  if (!known || context.options.pages.any_parameters ||
+      (request.query.empty() && request.body.empty()))
     return {};
   const bool takes_reason = request.pattern.starts_with("/api/admin/") ||
                             request.headers.find(role_header).has_value() ||
                             has_operator_token(context.options.auth, request);
-  auto complaints = known.complaints_about(request, context.options.body, takes_reason);
+  // A body that is not JSON is left to the route.
+  const Body body = known->checks_body() ? json_body(context, request).value_or(Body{}) : Body{};
+  auto complaints = known->complaints_about(request, body, takes_reason);
   if (complaints.empty()) return {};
   return std::unexpected{problem(std::move(complaints))};
 }

@@ -6,7 +6,7 @@
 // An input is a function of the context and the request that gives a task or a std::expected. The
 // inputs are read in their order, so the first one that fails decides the response. Their values
 // become the handler's arguments. inputs.hpp, sessions.hpp and paging.hpp have the common ones.
-// After them, a field or parameter that the API does not describe is refused.
+// After them, a field or parameter that the operation does not have is refused.
 #pragma once
 
 #include <concepts>
@@ -15,12 +15,12 @@
 #include <tuple>
 #include <utility>
 
-#include "http/core/known_input.hpp"
 #include "http/core/reply.hpp"
 
 namespace usher::http {
 
 struct Context;
+class KnownInput;
 
 // A check that comes before the inputs and gives the handler no argument.
 struct Guard {
@@ -29,7 +29,7 @@ struct Guard {
 
 namespace route_detail {
 
-[[nodiscard]] std::expected<void, Response> refuse_unknown(const KnownInput& known,
+[[nodiscard]] std::expected<void, Response> refuse_unknown(const KnownInput* known,
                                                            const Context& context,
                                                            const Request& request);
 
@@ -49,7 +49,7 @@ struct HandlerWithInputs {
   static_assert(sizeof...(Inputs) <= 3, "combine some inputs into one");
 
   // The cases are written out, because GCC miscompiles several awaits in one initializer.
-  Reply operator()(Context& context, const Request& request, KnownInput known) {
+  Reply operator()(Context& context, const Request& request, const KnownInput* known) {
     auto first = co_await std::get<0>(inputs)(context, request);
     if constexpr (sizeof...(Inputs) == 1) {
       co_await refuse_unknown(known, context, request);
@@ -102,7 +102,8 @@ class Route {
   }
 
   explicit operator bool() const { return run_ || run_with_inputs_; }
-  void take_only(KnownInput known) { known_ = known; }
+  // It must outlive the route.
+  void take_only(const KnownInput& known) { known_ = &known; }
 
   // The route, the context and the request must outlive the reply.
   Reply operator()(Context& context, const Request& request) const;
@@ -110,9 +111,9 @@ class Route {
  private:
   Guard guard_;
   bool may_be_partial_ = false;
-  KnownInput known_;
+  const KnownInput* known_ = nullptr;  // null: it takes anything
   Run run_;
-  std::function<Reply(Context&, const Request&, KnownInput)> run_with_inputs_;  // instead
+  std::function<Reply(Context&, const Request&, const KnownInput*)> run_with_inputs_;  // instead
 };
 
 }  // namespace usher::http

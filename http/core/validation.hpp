@@ -1,5 +1,4 @@
-// The rules of request bodies, with the texts that clients show. One complaint for each broken
-// rule, in the order of docs/reference/api.md.
+// The shop's limits on request bodies, and the rules of e-mail addresses and passwords.
 #pragma once
 
 #include <cstddef>
@@ -11,7 +10,6 @@
 #include "actors/market/domain/ids.hpp"
 #include "actors/market/domain/money.hpp"
 #include "http/front/errors.hpp"
-#include "http/front/json_body.hpp"
 
 namespace usher::http {
 
@@ -34,40 +32,6 @@ struct ValidationLimits {
 template <class T>
 using Validated = std::expected<T, Complaints>;
 
-struct Credentials {
-  std::string email;  // as typed, in normal form
-  Email account;      // its name
-  // The name that was given to it before names followed Unicode; mostly the same.
-  Email former_account;
-  std::string password;  // in normal form
-  // As typed: what was hashed before passwords were put in normal form. Mostly the same.
-  std::string former_password;
-};
-[[nodiscard]] Validated<Credentials> validate_sign_up(const JsonValue& body,
-                                                      const ValidationLimits& limits);
-// Whether a new account may have this address, which is_email() has accepted.
-[[nodiscard]] bool can_name_account(const std::string& email);
-[[nodiscard]] Validated<Credentials> validate_sign_in(const JsonValue& body);
-
-struct Offer {
-  std::string title;
-  Money price;
-};
-enum class OfferRule { create, update };  // they differ in a text
-[[nodiscard]] Validated<Offer> validate_offer(const JsonValue& body, const ValidationLimits& limits,
-                                              OfferRule rule);
-[[nodiscard]] Validated<Money> validate_price(const JsonValue& body,
-                                              const ValidationLimits& limits);
-
-[[nodiscard]] Validated<TicketId> validate_order(const JsonValue& body);
-
-struct PaymentRequest {
-  std::string token;  // or a payment method
-  OrderId order;
-};
-[[nodiscard]] Validated<PaymentRequest> validate_payment(const JsonValue& body,
-                                                         const ValidationLimits& limits);
-
 // Neither trimmed nor changed before: blanks around it are wrong. International addresses are
 // right, a domain without a dot is not.
 [[nodiscard]] bool is_email(std::string_view text);
@@ -82,10 +46,11 @@ struct PaymentRequest {
 // It also counts the account's own address as known. It can take a few milliseconds.
 [[nodiscard]] bool is_common_password(const std::string& password, const std::string& email);
 
-// The reason that somebody gives for an action. It is kept permanently.
-inline constexpr std::size_t reason_bytes_max = 1'000;
-
-// As one line, and without e-mail addresses, which must not outlive their accounts.
-[[nodiscard]] std::expected<std::string, Complaint> read_reason(const std::string& given);
+// A constant-time check that runs before normalization. One normalized character comes from at most
+// four code points of at most four bytes each.
+[[nodiscard]] inline bool cannot_fit(std::string_view text, std::size_t characters_max) {
+  constexpr std::size_t bytes_per_character_max = 16;
+  return text.size() > bytes_per_character_max * characters_max;
+}
 
 }  // namespace usher::http

@@ -28,7 +28,7 @@ namespace {
 constexpr std::size_t looked_up_rows_max = 200;
 
 struct Action {
-  JsonValue body;
+  Body body;
   std::string reason;
 };
 
@@ -37,22 +37,24 @@ std::expected<Action, Response> read_action(const Context& context, const Reques
   if (!is_operator(context.options.auth, request)) return std::unexpected{not_authorized()};
   auto body = json_body(context, request);
   if (!body) return std::unexpected{problem(body.error())};
-  std::string given = body->as_text("reason").value_or("");
-  if (given.empty()) given = request.query_param("reason").value_or("");
-  auto reason = read_reason(given);
-  if (!reason) return std::unexpected{problem(Complaints{reason.error()})};
+  auto reason = reason_form.read(*body, std::string{request.query_param("reason").value_or("")});
+  if (!reason) return std::unexpected{problem(std::move(reason.error()))};
   return Action{*body, *std::move(reason)};
 }
+
+const Form<std::string> query_form{
+    code::invalid_parameter,
+    {{"query", [](const FormField& field, std::string& query) {
+        query = without_blanks(field.as_text().value_or(""));
+        if (!OrderId::parse(query) && !is_email(query))
+          field.report(phrase("Enter an order ID, a user ID or an e-mail address"));
+      }}}};
 
 // POST /api/admin/lookups {query, reason}  ->  200 | 400 | 401 | 404
 // The query is an order id, a user id or an address. A body keeps it out of access logs.
 Reply look_up(Context& context, const Request& request, const Action& action) {
-  const std::string query{without_blanks(action.body.as_text("query").value_or(""))};
+  const auto query = co_await query_form.read(action.body);
   const auto id = OrderId::parse(query);
-  if (!id && !is_email(query))
-    co_return field_error(code::invalid_parameter,
-                          phrase("Enter an order ID, a user ID or an e-mail address"), "query");
-
   Holdings holdings;
   UserId user;
   if (id) {
@@ -259,16 +261,16 @@ void add_moderation_routes(Routes& routes) {
                  moderation_routes::read_action};
   };
   routes
-      .on("POST", "/api/admin/lookups",
+      .on("POST", "/api/admin/lookups", takes(moderation_routes::query_form, reason_form),
           {moderation_routes::look_up, moderation_routes::read_action}, harmless_repeats)
-      .on("POST", "/api/admin/accounts/:id/block", blocking(true),
+      .on("POST", "/api/admin/accounts/:id/block", takes(reason_form), blocking(true),
           replayed_by(moderation_routes::replay_account))
-      .on("POST", "/api/admin/accounts/:id/unblock", blocking(false),
+      .on("POST", "/api/admin/accounts/:id/unblock", takes(reason_form), blocking(false),
           replayed_by(moderation_routes::replay_account))
-      .on("POST", "/api/admin/accounts/:id/close",
+      .on("POST", "/api/admin/accounts/:id/close", takes(reason_form),
           {moderation_routes::close, moderation_routes::read_action},
           replayed_by(moderation_routes::replay_account))
-      .on("DELETE", "/api/admin/tickets/:id",
+      .on("DELETE", "/api/admin/tickets/:id", takes(reason_form),
           {moderation_routes::take_down, moderation_routes::read_action, path_id<TicketId>},
           Conditions::judged)
       .on("GET", "/api/admin/audit",

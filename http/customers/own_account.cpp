@@ -56,9 +56,9 @@ Reply download(Context& context, const Request& request, const AccountRow& accou
 }
 
 // DELETE /api/users/me {password}  ->  204 | 400 | 401 | 409 | 429
-Reply remove(Context& context, const Request& request, const JsonValue& body,
+Reply remove(Context& context, const Request& request, const Body& body,
              const AccountRow& account) {
-  co_await require_credentials(context, request, body, "password", account);
+  co_await require_credentials(context, request, body, password_form, account);
   co_await close_as(context, account.state.user, account);
   Response response = no_content();
   set_cookie(response, context.options.auth, clearing_cookie(context.options.auth));
@@ -70,7 +70,8 @@ Reply remove(Context& context, const Request& request, const JsonValue& body,
 
 void add_own_account_routes(Routes& routes) {
   routes.on("GET", "/api/users/me", {own_account_routes::view, own_account})
-      .on("DELETE", "/api/users/me", {own_account_routes::remove, json_body, own_account})
+      .on("DELETE", "/api/users/me", takes(password_form, second_factor_form),
+          {own_account_routes::remove, json_body, own_account})
       .on("GET", "/api/users/me/export", {own_account_routes::download, own_account});
 }
 

@@ -1,5 +1,5 @@
-// The query parameters and body fields that docs/openapi.yaml gives each operation. The build
-// compiles them into the server, which refuses all others (http/core/known_input.hpp).
+// For each operation of docs/openapi.yaml: its query parameters, and the fields of the resource
+// that a client may send back. The build compiles them into the server (http/core/known_input.hpp).
 #include <yaml-cpp/yaml.h>
 
 #include <format>
@@ -16,8 +16,6 @@ namespace {
 // The fields of an object, or of the objects in a list.
 struct Shape {
   std::map<std::string, Shape> fields;
-  bool is_open = false;  // it takes any name
-  bool is_read_only = false;
 };
 
 // A null node if one of the keys is missing.
@@ -40,9 +38,9 @@ class Description {
       const auto path = item.first.as<std::string>();
       for (const std::string method : {"GET", "POST", "PUT", "DELETE"})
         if (operation(method, path).IsMap())
-          json += std::format(R"({}"{} {}":{{"query":{},"body":{}}})", json.empty() ? "" : ",\n",
-                              method, without_parameter_names(path),
-                              text_of(query_of(method, path)), text_of(body_of(method, path)));
+          json += std::format(R"({}"{} {}":{{"query":{},"resource":{}}})",
+                              json.empty() ? "" : ",\n", method, without_parameter_names(path),
+                              text_of(query_of(method, path)), text_of(sent_back_to(method, path)));
     }
     return '{' + json + '}';
   }
@@ -55,19 +53,10 @@ class Description {
   }
 
   static std::string text_of(const Shape& shape) {
-    if (shape.is_open) return "true";
     std::string json;
     for (const auto& [name, field] : shape.fields)
-      json += std::format(R"({}"{}{}":{})", json.empty() ? "" : ",", field.is_read_only ? "=" : "",
-                          name, field.fields.empty() ? "true" : text_of(field));
+      json += std::format(R"({}"{}":{})", json.empty() ? "" : ",", name, text_of(field));
     return '{' + json + '}';
-  }
-
-  static void add_read_only(Shape& written, const Shape& read) {
-    for (const auto& [name, field] : read.fields) {
-      const auto [known, is_new] = written.fields.try_emplace(name, Shape{{}, false, true});
-      if (!is_new && !known->second.fields.empty()) add_read_only(known->second, field);
-    }
   }
 
   [[nodiscard]] YAML::Node operation(std::string method, const std::string& path) const {
@@ -91,7 +80,6 @@ class Description {
     add_schema(shape, at(schema, "items"));
     for (const auto& each : at(schema, "properties"))
       add_schema(shape.fields[each.first.as<std::string>()], each.second);
-    shape.is_open |= at(schema, "additionalProperties").IsMap();
   }
 
   [[nodiscard]] Shape query_of(const std::string& method, const std::string& path) const {
@@ -115,16 +103,10 @@ class Description {
     return resource;
   }
 
-  [[nodiscard]] Shape body_of(const std::string& method, const std::string& path) const {
-    Shape body;
-    const YAML::Node content = at(resolved(at(operation(method, path), "requestBody")), "content");
-    add_schema(body, at(content, "application/json", "schema"));
-    body.is_open |= content.IsMap() && body.fields.empty();  // a file
-    if (method == "PUT") add_read_only(body, resource_at(path));
-    if (method == "POST")
-      add_read_only(body, resource_at(path.ends_with("/copy") ? path.substr(0, path.rfind('/'))
-                                                              : path + "/{id}"));
-    return body;
+  [[nodiscard]] Shape sent_back_to(const std::string& method, const std::string& path) const {
+    if (method == "PUT") return resource_at(path);
+    if (method != "POST") return {};
+    return resource_at(path.ends_with("/copy") ? path.substr(0, path.rfind('/')) : path + "/{id}");
   }
 
   YAML::Node root_;

@@ -26,6 +26,10 @@
 namespace usher::http {
 namespace {
 
+const SubscriptionLimits& limits_of(const Context& context) {
+  return context.market.subscriptions.limits();
+}
+
 std::size_t shards_of(const Context& context) { return context.market.subscriptions.shards(); }
 
 void write_lease(JsonWriter& json, const Lease& lease, const EventStyle& style,
@@ -80,7 +84,7 @@ std::optional<Response> refuse_after_wait(const Context& context, const Caller& 
 
 // POST /api/subscriptions/:id/next {limit?, waitMs?}  ->  200 | 400 | 401 | 403 | 404 | 503
 Reply post_next(Context& context, const Request& request, const Told& meant) {
-  const auto next = co_await read_next(meant.body, context.market.subscriptions.limits());
+  const auto next = co_await next_form(limits_of(context)).read(meant.body);
   auto& door = context.market.subscriptions;
   const auto options = options_for(context, next.wait_ms);
   end_turn(request);
@@ -181,10 +185,7 @@ Response ack_wait_response(DurationMs ack_wait_ms) {
 
 // What a member says of its leases: 200 when all were heard, else 409 with one entry for each that
 // has ended; the others were heard all the same.
-template <class Make>
-Reply say(Context& context, const Told& meant, Make make) {
-  auto leases = co_await read_leases(meant.body, context.market.subscriptions.limits());
-  auto command = co_await make(meant.body, std::move(leases));
+Reply say(Context& context, const Told& meant, Delivery::Command command) {
   const auto heard = co_await context.market.subscriptions.ask(meant.id, std::move(command),
                                                                context.ask_options());
   Complaints ended;
@@ -203,29 +204,24 @@ Reply replay_answer(Context& context, const Request&, Meant& meant) {
 
 // POST /api/subscriptions/:id/ack {leases}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
 Reply post_ack(Context& context, const Request&, const Told& meant) {
-  return say(context, meant, [](const JsonValue&, std::vector<LeaseId> leases) {
-    return Validated<Delivery::Command>{Delivery::Acknowledge{std::move(leases)}};
-  });
+  auto leases = co_await leases_form(limits_of(context)).read(meant.body);
+  Delivery::Command command = Delivery::Acknowledge{std::move(leases)};
+  co_return co_await say(context, meant, std::move(command));
 }
 
 // POST /api/subscriptions/:id/nack {leases, pauseMs?}  ->  likewise
 Reply post_nack(Context& context, const Request&, const Told& meant) {
-  return say(context, meant,
-             [&context](const JsonValue& body,
-                        std::vector<LeaseId> leases) -> Validated<Delivery::Command> {
-               const auto most = context.market.subscriptions.limits().lease_ms_max;
-               const auto pause_ms = read_number(body, "pauseMs", 0, most, 0);
-               if (!pause_ms) return std::unexpected{pause_ms.error()};
-               return Delivery::Refuse{std::move(leases), *pause_ms};
-             });
+  auto leases = co_await leases_form(limits_of(context)).read(meant.body);
+  const auto pause_ms = co_await pause_form(limits_of(context)).read(meant.body);
+  Delivery::Command command = Delivery::Refuse{std::move(leases), pause_ms};
+  co_return co_await say(context, meant, std::move(command));
 }
 
 // POST /api/subscriptions/:id/extend {leases}  ->  likewise
 Reply post_extend(Context& context, const Request&, const Told& meant) {
-  return say(context, meant, [&context](const JsonValue&, std::vector<LeaseId> leases) {
-    const auto most = context.market.subscriptions.limits().lease_ms_max;
-    return Validated<Delivery::Command>{Delivery::Extend{std::move(leases), most}};
-  });
+  auto leases = co_await leases_form(limits_of(context)).read(meant.body);
+  Delivery::Command command = Delivery::Extend{std::move(leases), limits_of(context).lease_ms_max};
+  co_return co_await say(context, meant, std::move(command));
 }
 
 // ---- dead letters
@@ -233,7 +229,7 @@ Reply post_extend(Context& context, const Request&, const Told& meant) {
 // By the whole id of its event: after a restore another one may stand in its place.
 RouteTask<Subscription::Letter> letter_named(Context& context, const Told& meant) {
   const std::size_t shards = shards_of(context);
-  const auto id = co_await read_event_id(meant.body, shards);
+  const auto id = co_await event_form(shards).read(meant.body);
   const auto letters = co_await context.market.subscriptions.letters(meant.id);
   for (const DeadLetter& each : letters)
     if (event_id(shards, each.event) == id) co_return each.letter;
@@ -303,23 +299,24 @@ Reply list_attempts(Context& context, const Request&, const Meant& meant) {
 }  // namespace
 
 void add_delivery_routes(Routes& routes) {
+  const SubscriptionLimits& limits = limits_of(routes.context());
+  const auto leases = leases_form(limits);
+  const auto event = event_form(shards_of(routes.context()));
   const Route replay_answer_route{replay_answer, subscription_in_path};
   routes
-      .on("POST", "/api/subscriptions/:id/next",
-          {post_next, subscription_with({"limit", "waitMs"})}, harmless_repeats)
+      .on("POST", "/api/subscriptions/:id/next", takes(next_form(limits)), {post_next, told_by},
+          harmless_repeats)
       .on("GET", "/api/subscriptions/:id/next", stream_next)
-      .on("POST", "/api/subscriptions/:id/ack", {post_ack, subscription_with({"leases"})},
+      .on("POST", "/api/subscriptions/:id/ack", takes(leases), {post_ack, told_by},
           replayed_by(replay_answer_route))
-      .on("POST", "/api/subscriptions/:id/nack",
-          {post_nack, subscription_with({"leases", "pauseMs"})}, replayed_by(replay_answer_route))
-      .on("POST", "/api/subscriptions/:id/extend", {post_extend, subscription_with({"leases"})},
+      .on("POST", "/api/subscriptions/:id/nack", takes(leases, pause_form(limits)),
+          {post_nack, told_by}, replayed_by(replay_answer_route))
+      .on("POST", "/api/subscriptions/:id/extend", takes(leases), {post_extend, told_by},
           replayed_by(replay_answer_route))
       .on("GET", "/api/subscriptions/:id/attempts", {list_attempts, subscription_in_path})
       .on("GET", "/api/subscriptions/:id/letters", {list_letters, subscription_in_path})
-      .on("POST", "/api/subscriptions/:id/letters/resend",
-          {resend_letter, subscription_with({"event"})})
-      .on("POST", "/api/subscriptions/:id/letters/settle",
-          {settle_letter, subscription_with({"event"})});
+      .on("POST", "/api/subscriptions/:id/letters/resend", takes(event), {resend_letter, told_by})
+      .on("POST", "/api/subscriptions/:id/letters/settle", takes(event), {settle_letter, told_by});
 }
 
 }  // namespace usher::http

@@ -33,21 +33,15 @@ RouteTask<> look_once(Context& context, Meant& meant);
 RouteTask<Meant> meant_by(Context& context, const Request& request,
                           std::string_view parameter = {});
 
-// The same, and the object that the request brings, of these fields.
+// The same, and the object that the request brings.
 struct Told : Meant {
-  JsonValue body;
+  Body body;
 };
-RouteTask<Told> told_by(Context& context, const Request& request,
-                        std::vector<std::string_view> fields);
+RouteTask<Told> told_by(Context& context, const Request& request);
 
-// These two as inputs of a route.
+// As an input of a route.
 inline RouteTask<Meant> subscription_in_path(Context& context, const Request& request) {
   return meant_by(context, request);
-}
-[[nodiscard]] inline auto subscription_with(std::initializer_list<std::string_view> names) {
-  return [fields = std::vector(names)](Context& context, const Request& request) {
-    return told_by(context, request, fields);
-  };
 }
 
 // 204, or why not.

@@ -195,22 +195,21 @@ RouteTask<> refuse_one_more(Context& context, const Making& making) {
 // PUT /api/subscriptions/:id {subjects, url?, from?, ackWaitMs?, inFlightMax?, deliveriesMax?,
 // behindLetters?}  ->  201 | 200 | 400 | 401 | 403 | 409 | 410 | 503
 Reply put_subscription(Context& context, const Request& request, Told& meant) {
-  const auto& limits = context.market.subscriptions.limits();
-  auto definition = co_await read_definition(
-      meant.body, limits, context.market.subscriptions.webhooks(), meant.caller.grant.subjects);
+  auto& door = context.market.subscriptions;
+  const auto form = definition_form(door.limits(), door.webhooks(), meant.caller.grant.subjects);
+  auto definition = co_await form.read(meant.body);
   if (!definition.url.empty()) {
     // It would outlast the account's rights, like a service token.
     if (meant.caller.is_operator && !has_operator_token(context.options.auth, request))
       co_return not_authorized();
     definition.put_by = meant.caller.token ? id_text(*meant.caller.token) : "operator";
   }
-  auto begin = co_await read_start(meant.body);
-  auto& door = context.market.subscriptions;
+  auto begin = co_await start_form.read(meant.body);
   co_await look_once(context, meant);
   const Known& known = *meant.known;
   // Who does not say where it began does not want it elsewhere. With its places: should it be
   // deleted meanwhile this one begins there, too, and not at the beginning of all.
-  const bool says_where = !meant.body.text_of("from").empty();
+  const bool says_where = !meant.body["from"].is_blank();
   const bool goes_on = known && (!says_where || known->state->may_begin(begin.from));
   Subscription::Start start = goes_on ? known->state->start : Subscription::Start{};
   std::optional<Making> making;
@@ -253,8 +252,7 @@ Reply replay_rotation(Context& context, const Request& request, const Meant&) {
 
 // POST /api/subscriptions/:id/rotate {overlapMs?}  ->  200 {secret} | 400 | 401 | 403 | 404 | 503
 Reply post_rotate(Context& context, const Request& request, const Told& meant) {
-  constexpr DurationMs day = 86'400'000;
-  const auto overlap_ms = co_await read_number(meant.body, "overlapMs", 0, 7 * day, day);
+  const auto overlap_ms = co_await overlap_form.read(meant.body);
   const auto secret = co_await rotate(context, request, meant.id, overlap_ms);
   co_return secret_response(secret);
 }
@@ -266,7 +264,7 @@ Reply delete_subscription(Context& context, const Request&, const Meant& meant) 
 
 // POST /api/subscriptions/:id/replay {from?}  ->  204 | 400 | 401 | 403 | 404 | 410 | 503
 Reply post_replay(Context& context, const Request&, const Told& meant) {
-  auto begin = co_await read_start(meant.body);
+  auto begin = co_await start_form.read(meant.body);
   auto start = co_await find_start(context, std::move(begin));
   Subscription::Command command = Subscription::Replay{std::move(start)};
   co_return co_await tell<Subscription>(context, meant.id, std::move(command));
@@ -275,15 +273,15 @@ Reply post_replay(Context& context, const Request&, const Told& meant) {
 }  // namespace
 
 void add_subscription_routes(Routes& routes) {
+  const auto& door = routes.context().market.subscriptions;
   routes.on("GET", "/api/subscriptions", list_subscriptions)
       .on("GET", "/api/subscriptions/:id", {get_subscription, subscription_in_path})
       .on("PUT", "/api/subscriptions/:id",
-          {put_subscription, subscription_with({"subjects", "url", "from", "ackWaitMs",
-                                                "inFlightMax", "deliveriesMax", "behindLetters"})},
-          replayed_by({replay_subscription, subscription_in_path}))
+          takes(definition_form(door.limits(), door.webhooks()), start_form),
+          {put_subscription, told_by}, replayed_by({replay_subscription, subscription_in_path}))
       .on("DELETE", "/api/subscriptions/:id", {delete_subscription, subscription_in_path})
-      .on("POST", "/api/subscriptions/:id/replay", {post_replay, subscription_with({"from"})})
-      .on("POST", "/api/subscriptions/:id/rotate", {post_rotate, subscription_with({"overlapMs"})},
+      .on("POST", "/api/subscriptions/:id/replay", takes(start_form), {post_replay, told_by})
+      .on("POST", "/api/subscriptions/:id/rotate", takes(overlap_form), {post_rotate, told_by},
           replayed_by({replay_rotation, subscription_in_path}));
 }
 

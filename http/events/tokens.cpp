@@ -45,7 +45,8 @@ Reply post_token(Context& context, const Request& request) {
   auto unknown = unknown_parameters(request, {});
   if (!unknown.empty()) co_return problem(std::move(unknown));
   const auto body = co_await object_body(context, request);
-  auto grant = co_await read_grant(body, context.market.now());
+  auto grant = co_await grant_form.read(body);
+  grant.expires_at += context.market.now();
   const auto secret = co_await draw_secret(context, request, token_prefix);
   const TokenId id = id_of_token(secret);
   ServiceToken::Command command = ServiceToken::Issue{std::move(grant)};
@@ -74,7 +75,8 @@ Reply delete_token(Context& context, const Request& request) {
 void add_token_routes(Routes& routes) {
   const Route post_token_route{post_token, token_only};
   routes.on("GET", "/api/admin/tokens", {list_tokens, operator_only, Paged{}})
-      .on("POST", "/api/admin/tokens", post_token_route, replayed_by(post_token_route))
+      .on("POST", "/api/admin/tokens", takes(grant_form), post_token_route,
+          replayed_by(post_token_route))
       .on("DELETE", "/api/admin/tokens/:id", {delete_token, operator_only});
 }
 

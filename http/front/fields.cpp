@@ -15,14 +15,13 @@ Complaint must_be_between(ErrorCode code, std::string_view field, std::uint64_t 
   return {code, message.english().append(" ").append(unit), std::string{field}};
 }
 
-std::expected<std::string, Complaint> text_between(const JsonBody& body, std::string_view field,
+std::expected<std::string, Complaint> text_between(const JsonDocument& body, std::string_view field,
                                                    std::size_t characters_min,
                                                    std::size_t characters_max) {
-  const auto* found = body.find(field);
-  if (found && found->kind == JsonField::Kind::string)
-    if (const auto characters = count_code_points(found->text);
-        characters >= characters_min && characters <= characters_max)
-      return found->text;
+  const JsonValue found = body[field];
+  if (const auto characters = count_code_points(found.text());
+      found.is_string() && characters >= characters_min && characters <= characters_max)
+    return std::string{found.text()};
   return std::unexpected{
       must_be_between(code::bad_request, field, characters_min, characters_max, "characters")};
 }
@@ -30,7 +29,7 @@ std::expected<std::string, Complaint> text_between(const JsonBody& body, std::st
 std::expected<std::string, Response> read_text(const Request& request, std::string_view field,
                                                std::size_t characters_min,
                                                std::size_t characters_max) {
-  const auto body = parse_body(request, {});
+  const auto body = parse_body(request, shape_of_names({field}));
   if (!body) return std::unexpected{problem(body.error())};
   auto text = text_between(*body, field, characters_min, characters_max);
   if (!text) return std::unexpected{problem(Complaints{std::move(text.error())})};

@@ -15,7 +15,7 @@ namespace usher::http {
                                         std::uint64_t max, std::string_view unit);
 
 // The field as it was sent, when it is text of so many characters.
-[[nodiscard]] std::expected<std::string, Complaint> text_between(const JsonBody& body,
+[[nodiscard]] std::expected<std::string, Complaint> text_between(const JsonDocument& body,
                                                                  std::string_view field,
                                                                  std::size_t characters_min,
                                                                  std::size_t characters_max);

@@ -8,6 +8,7 @@
 #include <format>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <span>
 
 #include "base/byte_order_mark.hpp"
 #include "base/hex.hpp"
@@ -18,86 +19,152 @@
 namespace usher::http {
 namespace {
 
-using Kind = JsonValue::Kind;
-
 // With long double, numbers that a double cannot hold ("1e309") are still numbers: the rule of
 // their field says what is wrong with them, instead of "malformed".
 using WideJson = nlohmann::basic_json<std::map, std::vector, std::string, bool, std::int64_t,
                                       std::uint64_t, long double>;
 
-// Receives the parser's events; builds the document. Its functions are named
-// and typed by nlohmann::json_sax; false stops the parser.
+// Receives the parser's events, and builds the document. Its functions are named and typed by
+// nlohmann::json_sax; false stops the parser.
 class DocumentReader {
  public:
-  DocumentReader(const BodyRules& rules, std::size_t text_bytes)
-      : depth_max_(rules.depth_max), keys_max_(rules.keys_max) {
-    document_.reserve(2 * text_bytes);
-  }
+  DocumentReader(const FieldShape& shape, const BodyRules& rules) : shape_(shape), rules_(rules) {}
 
-  bool null() { return value(Kind::null, ""); }
-  bool boolean(bool b) { return value(Kind::boolean, b ? "true" : "false"); }
-  bool number_integer(std::int64_t n) { return value(Kind::number, std::to_string(n)); }
-  bool number_unsigned(std::uint64_t n) { return value(Kind::number, std::to_string(n)); }
-  bool number_float(long double number, const std::string& written) {
-    const bool is_extreme = (std::abs(number) > DBL_MAX || std::abs(number) < DBL_MIN) &&
+  bool null() {
+    return value([] { return JsonTree{}; });
+  }
+  bool boolean(bool flag) {
+    return value([flag] { return JsonTree(flag); });
+  }
+  bool number_integer(std::int64_t whole) { return number(std::to_string(whole)); }
+  bool number_unsigned(std::uint64_t whole) { return number(std::to_string(whole)); }
+  bool number_float(long double real, const std::string& written) {
+    const bool is_extreme = (std::abs(real) > DBL_MAX || std::abs(real) < DBL_MIN) &&
                             written.find_first_of("eE") != std::string::npos;
     if (is_extreme && ++extremes_ > extremes_max)
       return refuse("Too many numbers are out of range");
-    return value(Kind::number, written);
+    return number(written);
   }
-  bool string(std::string& text) { return value(Kind::string, text); }
+  bool string(std::string& text) {
+    return value([&text] { return JsonTree(text); });
+  }
   bool binary(WideJson::binary_t&) { return false; }  // no such thing in JSON text
 
-  bool start_object(std::size_t) { return open(Kind::object); }
-  bool start_array(std::size_t) { return open(Kind::array); }
+  bool start_object(std::size_t) { return open(JsonTree::value_t::object); }
+  bool start_array(std::size_t) { return open(JsonTree::value_t::array); }
   bool end_object() { return close(); }
   bool end_array() { return close(); }
   bool key(std::string& name) {
-    if (++keys_ > keys_max_)
-      return refuse(std::format("The JSON has more than {} keys", keys_max_));
-    name_ = name;
+    if (++keys_ > rules_.keys_max)
+      return refuse(std::format("The JSON has more than {} keys", rules_.keys_max));
+    open_.back().name = name;
     return true;
   }
   template <class Exception>
   bool parse_error(std::size_t, const std::string&, const Exception& error) {
     // 406: a number beyond even a long double.
-    if (error.id == 406 && document_.depth() == 1)
-      error_ = {400, {code::number_out_of_range, "The number is out of range", name_}};
+    if (error.id == 406 && open_.size() == 1)
+      error_ = {400, {code::number_out_of_range, "The number is out of range", open_.back().name}};
     return false;
   }
 
   [[nodiscard]] const BodyError& error() const { return error_; }
-  [[nodiscard]] JsonDocument take() { return std::move(document_); }
+  [[nodiscard]] JsonDocument take() { return {std::move(tree_), std::move(unknown_)}; }
 
  private:
+  // Where a value goes.
+  struct Slot {
+    JsonTree* node = nullptr;           // null: it is dropped
+    const FieldShape* shape = nullptr;  // null: of an array or an object, only its kind is kept
+  };
+
+  // An array or an object whose end has not been read.
+  struct Open : Slot {
+    bool is_item = false;   // of a list, whose shape it shares
+    std::string name = {};  // of the member that is being read
+  };
+
   bool refuse(std::string why) {
     error_.complaint.message = std::move(why);
     return false;
   }
-  bool value(Kind kind, std::string_view text) {
-    if (document_.depth() == 0) return false;  // the whole body is a number or a word
-    document_.add(kind, name_, text);
-    name_.clear();
-    return true;
+
+  // The path of the innermost open object.
+  [[nodiscard]] std::string prefix() const {
+    std::string path;
+    for (const Open& each : std::span{open_}.first(open_.size() - 1))
+      path += each.node->is_array() ? std::format("[{}]", each.node->size() - 1)
+                                    : (path.empty() ? "" : ".") + each.name;
+    return path.empty() ? path : path + '.';
   }
-  bool open(Kind kind) {
-    if (document_.depth() == depth_max_) return refuse("The JSON is nested too deeply");
-    document_.open(kind, name_);
-    name_.clear();
-    return true;
+
+  Slot next_slot() {
+    const Open& parent = open_.back();
+    if (!parent.node) return {};
+    JsonTree& node = *parent.node;
+    const FieldShape* shape = parent.shape;
+    if (!shape || (node.is_array() && parent.is_item)) {  // keeps whether it is empty
+      if (node.empty()) node.is_array() ? node.emplace_back() : node[""];
+      return {};
+    }
+    if (node.is_array()) {
+      const std::uint64_t items_max =
+          shape->type == FieldShape::Type::list ? shape->max.value_or(0) : 0;
+      return node.size() <= items_max ? Slot{&node.emplace_back(), shape} : Slot{};
+    }
+    if (shape->fields.empty())
+      return node.size() <= shape->members_max ? Slot{&node[parent.name]} : Slot{};
+    if (const FieldShape* field = shape->find(parent.name)) return {&node[parent.name], field};
+    if (unknown_.size() < JsonDocument::unknown_max)
+      unknown_.push_back({prefix(), parent.name, shape});
+    return {};
   }
+
+  bool count_kept() { return ++kept_ <= kept_max || refuse("The JSON has too many values"); }
+
+  bool number(std::string_view text) {
+    return value([text] { return json_number(text); });
+  }
+
+  template <class Make>
+  bool value(Make make) {
+    if (open_.empty()) return false;  // the whole body is a number or a word
+    JsonTree* node = next_slot().node;
+    if (!node) return true;
+    *node = make();
+    return count_kept();
+  }
+
+  bool open(JsonTree::value_t kind) {
+    if (open_.size() == rules_.depth_max) return refuse("The JSON is nested too deeply");
+    const bool is_array = kind == JsonTree::value_t::array;
+    const Slot slot = open_.empty() ? Slot{tree_.get(), is_array ? nullptr : &shape_} : next_slot();
+    const bool is_item = slot.node && !open_.empty() && open_.back().node->is_array();
+    open_.push_back({slot, is_item});
+    if (!slot.node) return true;
+    *slot.node = kind;
+    // An object copies its members when it grows.
+    if (!is_array && slot.shape)
+      slot.node->get_ref<JsonTree::object_t&>().reserve(slot.shape->fields.size());
+    return count_kept();
+  }
+
   bool close() {
-    document_.close();
+    open_.pop_back();
     return true;
   }
 
   // Numbers that a double cannot hold: to read "1e4931" takes a hundred times as long as usual.
   static constexpr std::size_t extremes_max = 64;
+  // Lists inside lists multiply their limits. The largest valid request has about half as many.
+  static constexpr std::size_t kept_max = 6'000;
 
-  std::size_t depth_max_, keys_max_;
-  std::size_t keys_ = 0, extremes_ = 0;
-  std::string name_;  // of the next value
-  JsonDocument document_;
+  const FieldShape& shape_;
+  const BodyRules& rules_;
+  std::size_t keys_ = 0, extremes_ = 0, kept_ = 0;
+  std::shared_ptr<JsonTree> tree_ = std::make_shared<JsonTree>();
+  std::vector<Open> open_;
+  std::vector<JsonDocument::Unknown> unknown_;
   BodyError error_{400, {code::malformed_json, "Malformed JSON"}};
 };
 
@@ -169,7 +236,24 @@ BodyError with_encoding_cause(BodyError error, std::string_view body) {
   return error;
 }
 
-// False if the body counts as {}.
+}  // namespace
+
+const FieldShape* FieldShape::find(std::string_view field) const {
+  const auto found = std::ranges::find(fields, field, &FieldShape::name);
+  return found == fields.end() ? nullptr : &*found;
+}
+
+FieldShape shape_of_names(std::initializer_list<std::string_view> names) {
+  FieldShape shape{.type = FieldShape::Type::object};
+  for (const std::string_view name : names) shape.fields.push_back({std::string{name}});
+  return shape;
+}
+
+JsonValue JsonDocument::root() const {
+  static const JsonTree empty = JsonTree::object();
+  return JsonValue{tree ? *tree : empty};
+}
+
 std::expected<bool, BodyError> has_json(const Request& request, const BodyRules& rules) {
   const auto unsupported = [](ErrorCode code, const char* why) {
     return std::unexpected{BodyError{415, {code, why}}};
@@ -190,62 +274,6 @@ std::expected<bool, BodyError> has_json(const Request& request, const BodyRules&
   return true;
 }
 
-JsonField::Kind field_kind_of(const JsonValue& value) {
-  using enum JsonField::Kind;
-  if (value.is_array()) return value.packed.empty() ? empty_array : array;
-  if (value.is_object()) return object;
-  if (value.is_string()) return string;
-  if (value.is_number()) return number;
-  return value.is_boolean() ? boolean : null;
-}
-
-JsonBody top_level_of(const JsonValue& root, std::span<const std::string_view> names) {
-  constexpr std::size_t fields_max = 64;
-  JsonBody body;
-  if (!root.is_object()) return body;
-  for (const JsonValue& member : root.children()) {
-    if (!names.empty() && std::ranges::count(names, member.key) == 0) continue;
-    JsonField field{field_kind_of(member), std::string{member.text}};
-    const auto known = std::ranges::find_if(
-        body.fields, [&](const auto& each) { return each.first == member.key; });
-    if (known != body.fields.end())
-      known->second = std::move(field);
-    else if (body.fields.size() < fields_max)
-      body.fields.emplace_back(member.key, std::move(field));
-  }
-  return body;
-}
-
-}  // namespace
-
-std::optional<std::string> JsonField::as_text() const {
-  switch (kind) {
-    case Kind::null:
-    case Kind::empty_array:
-      return "";
-    case Kind::boolean:
-    case Kind::string:
-      return text;
-    case Kind::number:
-      return number_as_javascript(text);
-    case Kind::array:
-    case Kind::object:
-      break;
-  }
-  return std::nullopt;
-}
-
-const JsonField* JsonBody::find(std::string_view name) const {
-  for (const auto& [key, field] : fields)
-    if (key == name) return &field;
-  return nullptr;
-}
-
-std::optional<std::string> JsonBody::text(std::string_view name) const {
-  const auto* field = find(name);
-  return field ? field->as_text() : "";
-}
-
 Response problem(const BodyError& error) {
   auto response = error_response(error.status, Complaints{error.complaint});
   // RFC 9110, section 15.5.16: what would be taken.
@@ -256,8 +284,9 @@ Response problem(const BodyError& error) {
   return response;
 }
 
-std::expected<JsonDocument, BodyError> parse_json(std::string_view text, const BodyRules& rules) {
-  DocumentReader reader{rules, text.size()};
+std::expected<JsonDocument, BodyError> parse_json(std::string_view text, const FieldShape& shape,
+                                                  const BodyRules& rules) {
+  DocumentReader reader{shape, rules};
   // The parser takes a NUL for the end of its input; in JSON text there is no such byte.
   if (text.find('\0') == std::string_view::npos &&
       WideJson::sax_parse(with_plain_spaces(std::string{text}), &reader))
@@ -266,25 +295,11 @@ std::expected<JsonDocument, BodyError> parse_json(std::string_view text, const B
   return std::unexpected{with_encoding_cause(reader.error(), text)};
 }
 
-std::expected<JsonValue, BodyError> read_json(const Request& request, const BodyRules& rules) {
-  const auto is_json = has_json(request, rules);
-  if (!is_json) return std::unexpected{is_json.error()};
-  if (!*is_json) return JsonValue{};
-  if (!request.json) {
-    auto document = parse_json(request.body, rules);
-    if (!document) return std::unexpected{std::move(document.error())};
-    request.json = std::make_shared<const JsonDocument>(*std::move(document));
-  }
-  return request.json->root();
-}
-
-std::expected<JsonBody, BodyError> parse_body(const Request& request, const BodyRules& rules) {
-  const auto is_json = has_json(request, rules);
-  if (!is_json) return std::unexpected{is_json.error()};
-  if (!*is_json) return JsonBody{};
-  const auto document = parse_json(request.body, rules);
-  if (!document) return std::unexpected{document.error()};
-  return top_level_of(document->root(), rules.names);
+std::expected<JsonDocument, BodyError> parse_body(const Request& request, const FieldShape& shape,
+                                                  const BodyRules& rules) {
+  return has_json(request, rules).and_then([&](bool is_json) {
+    return is_json ? parse_json(request.body, shape, rules) : JsonDocument{};
+  });
 }
 
 }  // namespace usher::http

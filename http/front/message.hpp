@@ -23,7 +23,8 @@ struct Headers {
   void add(std::string name, std::string value);
 };
 
-class JsonDocument;  // json_value.hpp
+struct FieldShape;    // json_body.hpp
+struct JsonDocument;  // likewise
 
 struct Request {
   std::string method;                                      // as sent: methods are case-sensitive
@@ -38,8 +39,10 @@ struct Request {
   std::vector<std::pair<std::string, std::string>> path_params;  // set by the router
   std::string forwarded_host = {};  // a trusted proxy's X-Forwarded-Host, unchecked; or empty
   std::string_view pattern = {};    // of its route; set by the router, which owns the text
-  mutable std::shared_ptr<const JsonDocument> json = {};  // the body, once read_json() has it
-  mutable std::string verified_as = {};  // set by the application, for a caller that it has checked
+  // These are set by the application.
+  mutable const FieldShape* shape = nullptr;              // of the body that its route takes
+  mutable std::shared_ptr<const JsonDocument> json = {};  // the body, once it is parsed
+  mutable std::string verified_as = {};                   // a caller that it has checked
 
   [[nodiscard]] std::string_view path_param(std::string_view name) const;
   [[nodiscard]] std::optional<std::string_view> query_param(std::string_view name) const;

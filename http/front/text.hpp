@@ -8,11 +8,6 @@
 
 namespace usher::http {
 
-using usher::count_code_points;
-using usher::is_utf8;
-using usher::no_code_point;
-using usher::take_code_point;
-
 // Without the blanks at both ends, by the rule of JavaScript's \s, which the clients apply too.
 [[nodiscard]] std::string_view without_blanks(std::string_view text);
 

@@ -5,8 +5,8 @@
 #include "actors/market/shows/show_service.hpp"
 #include "http/accounts/access.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/front/json.hpp"
+#include "http/identity/shop_forms.hpp"
 #include "http/identity/shop_view.hpp"
 #include "http/shows/description_html.hpp"
 #include "http/shows/show_access.hpp"
@@ -74,18 +74,18 @@ Reply set_part(Context& context, const Request& request, ShopPart part, std::str
 }
 
 // PUT /api/admin/shop {name?, colour?, email?, phone?}  ->  200 | 400 | 401 | 503
-Reply put_details(Context& context, const Request& request, const JsonValue& body) {
-  const auto details = co_await read_shop_details(body);
+Reply put_details(Context& context, const Request& request, const Body& body) {
+  const auto details = co_await shop_form.read(body);
   const ShopIdentity::Command command = ShopIdentity::SetDetails{details};
   co_return co_await audited(context, request, "details",
                              context.market.identity.change(context.call_by({}), command));
 }
 
 // PUT /api/admin/shop/pages/:name {text}  ->  200 | 400 | 401 | 404 | 503
-Reply put_page(Context& context, const Request& request, const JsonValue& body) {
+Reply put_page(Context& context, const Request& request, const Body& body) {
   const auto part = page_in(request);
   if (!part) co_return not_found();
-  const auto text = co_await read_legal_text(body);
+  const auto text = co_await legal_text_form.read(body);
   co_return co_await set_part(context, request, *part, text);
 }
 
@@ -114,8 +114,10 @@ void add_identity_routes(Routes& routes) {
   routes.on("GET", "/api/shop", get_shop)
       .on("GET", "/api/shop/logo", get_logo)
       .on("GET", "/api/shop/pages/:name", get_page)
-      .on("PUT", "/api/admin/shop", {put_details, operator_only, form_body}, as_it_is)
-      .on("PUT", "/api/admin/shop/pages/:name", {put_page, operator_only, form_body}, as_it_is)
+      .on("PUT", "/api/admin/shop", takes(shop_form), {put_details, operator_only, form_body},
+          as_it_is)
+      .on("PUT", "/api/admin/shop/pages/:name", takes(legal_text_form),
+          {put_page, operator_only, form_body}, as_it_is)
       .upload("/api/admin/shop/logo", change_logo_route, as_it_is)
       .on("DELETE", "/api/admin/shop/logo", change_logo_route, as_it_is);
 }

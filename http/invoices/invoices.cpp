@@ -4,14 +4,15 @@
 
 #include "actors/market/invoices/printed_document.hpp"
 #include "actors/market/invoices/seller_zone.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/downloads.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/problem.hpp"
 #include "http/core/reader.hpp"
 #include "http/front/json.hpp"
+#include "http/invoices/invoice_forms.hpp"
 #include "http/invoices/invoice_view.hpp"
 #include "http/invoices/period.hpp"
 #include "http/sales/order_additions.hpp"
@@ -37,13 +38,15 @@ Reply get_details(Context& context, const Request&, const UserId& seller) {
 }
 
 // PUT /api/seller/invoice-details  ->  200 | 400 | 401 | 403 | 412 | 503
-Reply put_details(Context& context, const Request&, const JsonValue& body, const UserId& seller) {
+Reply put_details(Context& context, const Request&, const Body& body, const UserId& seller) {
   const auto known =
       co_await attempt(context.market.get<Invoicer>(invoicer_of(seller), context.deadline()));
   if (!known && !is(known.error(), Rejection::not_found)) co_return problem(known.error());
   const auto current = known ? known->state->details : Invoicer::Details{};
-  const auto details = co_await read_invoice_details(body, current);
-  const auto saved = co_await set_invoice_details(context.call_by({}), seller, details);
+  const auto details = co_await invoice_details_form.read(body, current);
+  const Invoicer::Command command = Invoicer::SetDetails{details};
+  const auto saved =
+      co_await context.market.ask<Invoicer>(invoicer_of(seller), command, context.ask_options());
   const auto zone = co_await find_seller_zone(context.call_by({}), seller);
   co_return private_json(200, invoice_details_json(saved.state->details, zone));
 }
@@ -59,10 +62,10 @@ Reply get_bank(Context& context, const Request&, const UserId& seller) {
 
 // PUT /api/seller/bank-account {holder, iban, bic?}, and DELETE to remove it
 //   ->  200 | 400 | 401 | 403 | 503
-Reply change_bank(Context& context, const Request& request, const JsonValue& body,
+Reply change_bank(Context& context, const Request& request, const Body& body,
                   const UserId& seller) {
   Invoicer::SetBank set;
-  if (request.method == "PUT") set.bank = co_await read_bank_account(body);
+  if (request.method == "PUT") set.bank = co_await bank_account_form.read(body);
   const Invoicer::Command command = set;
   const auto saved = co_await attempt(
       context.market.ask<Invoicer>(invoicer_of(seller), command, context.ask_options()));
@@ -163,11 +166,11 @@ void add_invoice_routes(Routes& routes) {
   const Route get_details_route{get_details, allowed_to(Action::view_sale, seller_for)};
   const Route get_bank_route{get_bank, allowed_to(Action::view_sale, seller_for)};
   routes.on("GET", "/api/seller/invoice-details", get_details_route)
-      .on("PUT", "/api/seller/invoice-details",
+      .on("PUT", "/api/seller/invoice-details", takes(invoice_details_form),
           {put_details, form_body, allowed_to(Action::manage_invoices, seller_for)},
           replayed_by(get_details_route))
       .on("GET", "/api/seller/bank-account", get_bank_route)
-      .on("PUT", "/api/seller/bank-account",
+      .on("PUT", "/api/seller/bank-account", takes(bank_account_form),
           {change_bank, form_body, allowed_to(Action::manage_payouts, seller_for)},
           replayed_by(get_bank_route))
       .on("DELETE", "/api/seller/bank-account",

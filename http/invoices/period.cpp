@@ -55,8 +55,8 @@ RouteTask<std::string> time_zone_of_filter(Context& context, const Request& requ
   co_return std::string{"UTC"};
 }
 
-RouteTask<std::string> time_zone_of_form(Context& context, const JsonValue& body, UserId seller) {
-  std::string zone{body.text_of("timeZone")};
+RouteTask<std::string> time_zone_of_form(Context& context, const Body& body, UserId seller) {
+  std::string zone{body["timeZone"].plain_text()};
   if (!zone.empty()) co_return zone;
   const auto found = co_await find_seller_zone(context.call_by({}), std::move(seller));
   co_return found.value_or("");

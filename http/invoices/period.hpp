@@ -23,7 +23,7 @@ RouteTask<std::string> time_zone_of_filter(Context& context, const Request& requ
 
 // The field `timeZone`, which the form's reader checks, or else the seller's zone. Empty if there
 // is neither. Otherwise 503.
-RouteTask<std::string> time_zone_of_form(Context& context, const JsonValue& body, UserId seller);
+RouteTask<std::string> time_zone_of_form(Context& context, const Body& body, UserId seller);
 
 // Days are those of time_zone_for(). Otherwise 400, 401, 403 or 503.
 RouteTask<ReportPeriod> period_for(Context& context, const Request& request, Action action);

@@ -7,6 +7,7 @@
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/shows/show_service.hpp"
 #include "http/accounts/access.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
@@ -19,24 +20,24 @@ namespace instruction_routes {
 namespace {
 
 struct KnownInstruction {
-  std::string_view name;
-  Order::Instruction instruction;
-  AuditAction action;
+  Order::Instruction instruction = Order::Instruction::pay;
+  AuditAction action = AuditAction::pay_debt;
 };
-constexpr std::array<KnownInstruction, 3> known_instructions{
-    {{"pay", Order::Instruction::pay, AuditAction::pay_debt},
-     {"release", Order::Instruction::release, AuditAction::release_payout},
-     {"accept", Order::Instruction::accept, AuditAction::accept_opening}}};
 
-std::expected<KnownInstruction, Response> read_instruction(const Context& context,
-                                                           const Request& request) {
-  const auto body = json_body(context, request);
-  if (!body) return std::unexpected{problem(body.error())};
-  for (const KnownInstruction& known : known_instructions)
-    if (body->as_text("instruction").value_or("") == known.name) return known;
-  return std::unexpected{field_error(code::invalid_instruction,
-                                     phrase("Instruction must be pay, release or accept"),
-                                     "instruction")};
+const Form<KnownInstruction> instruction_form{
+    code::invalid_instruction,
+    {{"instruction",
+      {},
+      as::Choice<KnownInstruction>{
+          {{"pay", {Order::Instruction::pay, AuditAction::pay_debt}},
+           {"release", {Order::Instruction::release, AuditAction::release_payout}},
+           {"accept", {Order::Instruction::accept, AuditAction::accept_opening}}},
+          phrase("Instruction must be pay, release or accept")},
+      itself}}};
+
+RouteTask<KnownInstruction> read_instruction(Context& context, const Request& request) {
+  const auto body = co_await json_body(context, request);
+  co_return co_await instruction_form.read(body);
 }
 
 // POST /api/admin/orders/:id/instructions {instruction, reason}
@@ -96,10 +97,12 @@ Reply post_payouts(Context& context, const Request& request) {
 void add_instruction_routes(Routes& routes) {
   routes
       .on("POST", "/api/admin/orders/:id/instructions",
+          takes(instruction_routes::instruction_form, reason_form),
           {instruction_routes::post_for_order, operator_only, instruction_routes::read_instruction,
            path_id<OrderId>},
           replayed_by(replay_sale))
       .on("POST", "/api/admin/shows/:id/instructions",
+          takes(instruction_routes::instruction_form, reason_form),
           {instruction_routes::post_for_show, operator_only, instruction_routes::read_instruction,
            path_id<ShowId>},
           replayed_by(instruction_routes::replay_for_show))

@@ -9,6 +9,7 @@
 #include "actors/market/domain/permission.hpp"
 #include "actors/market/organisations/founding.hpp"
 #include "base/json_writer.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/context.hpp"
 #include "http/core/route.hpp"
 #include "http/core/validation.hpp"
@@ -18,7 +19,7 @@ namespace usher::http {
 struct OrganisationRequest {
   UserId user;
   UserId seller;  // from the path; empty if that has none
-  JsonValue body;
+  Body body;
 };
 RouteTask<OrganisationRequest> organisation_request(Context& context, const Request& request);
 
@@ -34,11 +35,9 @@ RouteTask<Seen<Organisation>> changed_organisation(Context& context, Organisatio
 [[nodiscard]] std::string invitation_path(const Context& context, const UserId& seller,
                                           const InvitationId& id);
 
-inline constexpr std::size_t organisation_name_length_max = 200;  // characters; also a key's label
-
-// One line of text, trimmed and in normal form.
-[[nodiscard]] Validated<std::string> read_name(const JsonValue& body, const std::string& field);
-[[nodiscard]] Validated<MemberRole> read_role(const JsonValue& body);
+extern const Form<std::string> organisation_name_form;  // {name}
+extern const Form<std::string> key_label_form;          // {label}
+extern const Form<MemberRole> role_form;                // {role}
 
 // Organisations as JSON. Each function leaves its object open, so that a route can add fields.
 JsonWriter& begin_organisation(JsonWriter& json, const Organisation::State& organisation);

@@ -3,9 +3,9 @@
 #include "actors/market/customers/blocking.hpp"
 #include "actors/market/customers/recovery.hpp"
 #include "http/accounts/access.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/office_forms.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/problem.hpp"
 #include "http/front/json.hpp"
@@ -51,10 +51,16 @@ Reply replay_ruling(Context& context, const Request& request) {
   co_return operator_response(*found.state);
 }
 
+// The name that the operator has seen. Only an approval takes it.
+const Form<std::optional<std::string>> seen_name_form{
+    std::nullopt, {{"name", {}, as::Text{}, [](std::optional<std::string>& seen, std::string name) {
+                      seen = std::move(name);
+                    }}}};
+
 // POST /api/admin/organisations/:id/{approve,block,unblock} {reason, name?}
 //   ->  200 | 400 | 401 | 404 | 409 | 503
 Reply rule(Ruling ruling, AuditAction action, Context& context, const Request& request,
-           const JsonValue& body) {
+           const Body& body) {
   const auto found = co_await named_in(context, request);
   const Organisation::State& before = *found.state;
   if (before.is_personal && ruling != Ruling::approve)
@@ -62,7 +68,7 @@ Reply rule(Ruling ruling, AuditAction action, Context& context, const Request& r
         400, code::invalid_organisation,
         phrase("This is a user's own organisation: block or unblock the account"));
   const bool approves = ruling == Ruling::approve;
-  if (approves && body.find("name") && body.as_text("name") != before.name)
+  if (approves && seen_name_form.read(body).value().value_or(before.name) != before.name)
     co_return error_response(409, code::invalid_organisation,
                              phrase("The organisation has another name now: {0}", before.name));
   co_await refuse_unless_audited(context, request, action, before.seller.text);
@@ -82,9 +88,9 @@ Reply rule(Ruling ruling, AuditAction action, Context& context, const Request& r
 }
 
 // POST /api/admin/organisations/:id/owner {email, reason}  ->  200 | 400 | 401 | 404 | 503
-Reply give_back(Context& context, const Request& request, const JsonValue& body) {
+Reply give_back(Context& context, const Request& request, const Body& body) {
   const auto found = co_await named_in(context, request);
-  const auto email = co_await read_email(body);
+  const auto email = co_await email_form.read(body);
   const auto account = co_await attempt(account_by_address(context, email));
   if (!account && !is(account.error(), Rejection::not_found)) co_return problem(account.error());
   if (!account || !account->state.is_active())
@@ -107,12 +113,14 @@ Reply give_back(Context& context, const Request& request, const JsonValue& body)
 void add_approval_routes(Routes& routes) {
   using namespace approval_routes;
   const auto add = [&routes](std::string_view path, Ruling ruling, AuditAction action) {
-    routes.on("POST", path, {std::bind_front(rule, ruling, action), operator_only, json_body},
+    routes.on("POST", path,
+              ruling == Ruling::approve ? takes(reason_form, seen_name_form) : takes(reason_form),
+              {std::bind_front(rule, ruling, action), operator_only, json_body},
               replayed_by(replay_ruling));
   };
   routes.on("GET", "/api/admin/organisations",
             {list_all, operator_only, Paged{.has_large_rows = true}});
-  routes.on("POST", "/api/admin/organisations/:id/owner",
+  routes.on("POST", "/api/admin/organisations/:id/owner", takes(email_form, reason_form),
             {approval_routes::give_back, operator_only, form_body}, replayed_by(replay_ruling));
   add("/api/admin/organisations/:id/approve", Ruling::approve, AuditAction::approve_organisation);
   add("/api/admin/organisations/:id/block", Ruling::block, AuditAction::block);

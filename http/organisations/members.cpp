@@ -23,10 +23,8 @@ using Asked = OrganisationRequest;
 
 // POST /api/organisations/:id/invitations {email, role}  ->  201 | 400 | 401 | 403 | 409 | 503
 Reply invite(bool is_replay, Context& context, const Request& request, const Asked& asked) {
-  const std::string email{without_blanks(asked.body.as_text("email").value_or(""))};
-  if (!is_email(email))
-    co_return field_error(code::invalid_email, phrase("Email must be valid"), "email");
-  const auto role = co_await read_role(asked.body);
+  const auto email = co_await address_form.read(asked.body);
+  const auto role = co_await role_form.read(asked.body);
   const auto claimed = co_await attempt_of(context, request);
   const InvitationId id{claimed.id};
   if (!claimed.is_repeat) {
@@ -49,8 +47,8 @@ Reply invite(bool is_replay, Context& context, const Request& request, const Ask
 
 // POST /api/organisations/:id/keys {label, role}  ->  201 | 400 | 401 | 403 | 409 | 503
 Reply add_key(bool is_replay, Context& context, const Request& request, const Asked& asked) {
-  const auto label = co_await read_name(asked.body, "label");
-  const auto role = co_await read_role(asked.body);
+  const auto label = co_await key_label_form.read(asked.body);
+  const auto role = co_await role_form.read(asked.body);
   const auto claimed = co_await attempt_of(context, request);
   const ApiKeyId id{claimed.id};
   const std::string token = api_key_token(context.options.auth.key, asked.seller, claimed.secret);
@@ -81,7 +79,7 @@ Validated<Organisation::Command> remove_member(const Asked& asked, const std::st
   return Organisation::Remove{asked.user, {part}};
 }
 Validated<Organisation::Command> set_role(const Asked& asked, const std::string& part) {
-  const auto role = read_role(asked.body);
+  const auto role = role_form.read(asked.body);
   if (!role) return std::unexpected{role.error()};
   return Organisation::SetRole{asked.user, {part}, *role};
 }
@@ -101,7 +99,7 @@ Response invalid_invitation() {
 std::expected<InvitationLink, Response> link_in(const Context& context, const Request& request) {
   const auto body = json_body(context, request);
   if (!body) return std::unexpected{problem(body.error())};
-  auto link = read_invitation_token(context.options.auth.key, body->as_text("token").value_or(""));
+  auto link = read_invitation_token(context.options.auth.key, token_in(*body));
   if (!link) return std::unexpected{invalid_invitation()};
   return *std::move(link);
 }
@@ -145,22 +143,23 @@ Reply accept_invitation(Context& context, const Request&, const InvitationLink& 
 
 void add_member_routes(Routes& routes) {
   using namespace member_routes;
-  const auto creating = [&routes](std::string_view path, auto route) {
-    routes.on("POST", path, {std::bind_front(route, false), organisation_request},
+  const auto creating = [&routes](std::string_view path, FieldShape body, auto route) {
+    routes.on("POST", path, std::move(body), {std::bind_front(route, false), organisation_request},
               replayed_by({std::bind_front(route, true), organisation_request}));
   };
-  creating("/api/organisations/:id/invitations", invite);
-  creating("/api/organisations/:id/keys", member_routes::add_key);
+  creating("/api/organisations/:id/invitations", takes(address_form, role_form), invite);
+  creating("/api/organisations/:id/keys", takes(key_label_form, role_form), member_routes::add_key);
   const auto changing = [](CommandFor each) {
     return Route{std::bind_front(member_routes::change, each), organisation_request};
   };
   routes.on("DELETE", "/api/organisations/:id/invitations/:invitationId", changing(disinvite))
       .on("DELETE", "/api/organisations/:id/keys/:keyId", changing(member_routes::revoke_key))
-      .on("PUT", "/api/organisations/:id/members/:userId", changing(set_role))
+      .on("PUT", "/api/organisations/:id/members/:userId", takes(role_form), changing(set_role))
       .on("DELETE", "/api/organisations/:id/members/:userId", changing(remove_member))
-      .on("POST", "/api/invitations/look-up", {member_routes::look_up, link_in}, harmless_repeats)
-      .on("POST", "/api/invitations/accept", {accept_invitation, link_in, own_account},
-          harmless_repeats);
+      .on("POST", "/api/invitations/look-up", takes(token_form), {member_routes::look_up, link_in},
+          harmless_repeats)
+      .on("POST", "/api/invitations/accept", takes(token_form),
+          {accept_invitation, link_in, own_account}, harmless_repeats);
 }
 
 }  // namespace usher::http

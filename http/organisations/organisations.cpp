@@ -41,7 +41,7 @@ Reply list(Context& context, const Request&, const OrganisationRequest& asked) {
 // POST /api/organisations {name}  ->  201 | 400 | 401 | 409 | 503
 Reply found(bool is_replay, Context& context, const Request& request,
             const OrganisationRequest& asked) {
-  const auto name = co_await read_name(asked.body, "name");
+  const auto name = co_await organisation_name_form.read(asked.body);
   const auto claimed = co_await attempt_of(context, request);
   const UserId seller{OrganisationId{claimed.id}.hex()};
   Invocation call = context.call_by(asked.user);
@@ -99,19 +99,18 @@ Reply read(Context& context, const Request&, const OrganisationRequest& asked) {
 
 // PUT /api/organisations/:id {name}  ->  200 | 400 | 401 | 403 | 404 | 503
 Reply rename(Context& context, const Request& request, const OrganisationRequest& asked) {
-  const auto name = co_await read_name(asked.body, "name");
+  const auto name = co_await organisation_name_form.read(asked.body);
   co_await caller_at(context.call_by(asked.user), asked.seller);  // for its second factor
   co_await name_organisation(context.call_by(asked.user), asked.seller, name);
   co_return co_await read(context, request, asked);
 }
 
+const Form<bool> required_form{code::invalid_parameter,
+                               {{"required", phrase("{0}", "Required"), as::Flag{as::required}, itself}}};
+
 // PUT /api/organisations/:id/second-factor {required}  ->  204 | 400 | 401 | 403 | 404 | 503
 Reply require_factor(Context& context, const Request&, const OrganisationRequest& asked) {
-  const auto field = asked.body.find("required");
-  if (!field || !field->is_boolean())
-    co_return field_error(code::invalid_parameter, phrase("{0} must be true or false", "Required"),
-                          "required");
-  const bool is_required = field->text == "true";
+  const bool is_required = co_await required_form.read(asked.body);
   co_await authorise(context.call_by(asked.user), Action::manage_members, asked.seller);
   if (is_required) {
     const auto own = co_await account_by_id(context, asked.user);
@@ -131,12 +130,14 @@ void add_organisation_routes(Routes& routes) {
   using namespace organisation_routes;
   const Route read_route{organisation_routes::read, organisation_request};
   routes.on("GET", "/api/organisations", {list, organisation_request})
-      .on("POST", "/api/organisations", {std::bind_front(found, false), organisation_request},
+      .on("POST", "/api/organisations", takes(organisation_name_form),
+          {std::bind_front(found, false), organisation_request},
           replayed_by({std::bind_front(found, true), organisation_request}))
       .on("GET", "/api/organisations/:id", read_route)
-      .on("PUT", "/api/organisations/:id", {organisation_routes::rename, organisation_request},
-          replayed_by(read_route))
-      .on("PUT", "/api/organisations/:id/second-factor", {require_factor, organisation_request});
+      .on("PUT", "/api/organisations/:id", takes(organisation_name_form),
+          {organisation_routes::rename, organisation_request}, replayed_by(read_route))
+      .on("PUT", "/api/organisations/:id/second-factor", takes(required_form),
+          {require_factor, organisation_request});
   add_oversight_routes(routes);
   add_member_routes(routes);
   add_approval_routes(routes);

@@ -217,7 +217,7 @@ RouteTask<> record(const Write& write, Context& context, const Request& request,
   if (const auto body = json_body(context, request); body && write.owner == Owner::organisation &&
                                                      write.needs_recent_sign_in &&
                                                      request.method != "DELETE")
-    if (const auto role = read_role(*body)) action.role = *role;
+    if (const auto role = role_form.read(*body)) action.role = *role;
   const std::string target = target_of(write, request, response);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   std::optional<OnceKey> once;

@@ -5,6 +5,7 @@
 #include "actors/market/shows/allocation/allocation_service.hpp"
 #include "actors/market/shows/show_summary.hpp"
 #include "http/accounts/access.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/preconditions.hpp"
@@ -59,7 +60,7 @@ void add_hold_routes(Routes& routes) {
   routes
       .on("GET", "/api/shows/:id/holds",
           {hold_routes::list_holds, caller_or_operator, path_id<ShowId>})
-      .on("DELETE", "/api/orders/:id/hold",
+      .on("DELETE", "/api/orders/:id/hold", takes(reason_form),
           {hold_routes::delete_hold, caller_or_operator, path_id<OrderId>}, Conditions::judged);
 }
 

@@ -2,104 +2,161 @@
 
 #include <algorithm>
 #include <format>
+#include <utility>
 
 #include "actors/market/domain/shows/show_ids.hpp"
+#include "http/codes/code_forms.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/core/office_forms.hpp"
+#include "http/core/field_types.hpp"
 
 namespace usher::http {
+namespace order_request {
 namespace {
 
-using OrderCheck = std::expected<void, Complaint>;
+using Type = FieldShape::Type;
 
-constexpr std::size_t wanted_category_bytes_max = 1'000;
+constexpr std::size_t category_bytes_max = 1'000;
 
-std::unexpected<Complaint> order_error(Phrase message, const char* field) {
-  return std::unexpected{complaint_of(code::invalid_order, std::move(message), field)};
-}
-
-std::unexpected<Complaint> wrong_order_size(const char* field) {
-  return order_error(phrase("An order must have 1 to {0} tickets", Order::tickets_max), field);
-}
+Phrase wrong_size() { return phrase("An order must have 1 to {0} tickets", Order::tickets_max); }
 
 template <class AnId>
-std::optional<AnId> id_in_order(const JsonValue& value) {
-  return value.is_string() ? AnId::parse(value.text) : std::nullopt;
+std::optional<AnId> id_in(const JsonValue& value) {
+  return value.is_string() ? AnId::parse(value.text()) : std::nullopt;
 }
 
-OrderCheck add_chosen(const JsonValue& list, const std::string& category,
-                      std::vector<WantedItem>& items) {
-  if (!list.is_array())
-    return order_error(phrase("TicketIds must be a list of ticket ids"), "ticketIds");
-  const auto ids = list.children();
-  if (items.size() + ids.size() > Order::tickets_max) return wrong_order_size("ticketIds");
-  for (const auto& value : ids) {
-    const auto id = id_in_order<TicketId>(value);
-    if (!id) return order_error(phrase("TicketIds must be a list of ticket ids"), "ticketIds");
-    if (std::any_of(items.begin(), items.end(),
-                    [&](const auto& item) { return item.ticket == id; }))
-      return order_error(phrase("Ticket {0} is listed twice", id->hex()), "ticketIds");
+void read_category(const FormField& field, WantedItem& item) {
+  item.category = field.text();
+  if (field.is_given() && (!field.is_string() || item.category.size() > category_bytes_max))
+    field.report(phrase("Category must be the name of one of the show's categories"));
+}
+
+// Only a JSON number.
+struct Quantity {
+  using Value = std::uint64_t;
+  std::uint64_t min;
+
+  void read(const FormField& field, Value& value) const {
+    if (!field.is_given()) return;
+    const auto count = field.as_unsigned();
+    if (!count) return field.report(phrase("Quantity must be a positive whole number"));
+    if (*count < min || *count > Order::tickets_max) return field.report(wrong_size());
+    value = *count;
+  }
+  [[nodiscard]] FieldShape shape() const {
+    return {.type = Type::number, .min = min, .max = Order::tickets_max};
+  }
+};
+
+Form<WantedItem> wish_of_at_least(std::uint64_t quantity_min) {
+  return {code::invalid_order,
+          {[](const FormField& form, WantedItem&) {
+             if (!form.is_object())
+               form["items"].report(phrase("Expected an object with category and quantity"));
+           },
+           {"category", read_category},
+           {"quantity", {}, Quantity{quantity_min}, &WantedItem::quantity}},
+          Errors::first};
+}
+
+void add_chosen(const FormField& list, const std::string& category,
+                std::vector<WantedItem>& items) {
+  const Phrase not_ids = phrase("TicketIds must be a list of ticket ids");
+  if (!list.is_array()) return list.report(not_ids);
+  if (items.size() + list.size() > Order::tickets_max) return list.report(wrong_size());
+  for (const JsonValue& value : list.items()) {
+    const auto id = id_in<TicketId>(value);
+    if (!id) return list.report(not_ids);
+    if (std::ranges::contains(items, id, &WantedItem::ticket))
+      return list.report(phrase("Ticket {0} is listed twice", id->hex()));
     items.push_back({category, 1, false, id});
   }
-  return {};
 }
 
-OrderCheck add_items(const JsonValue& list, std::vector<WantedItem>& items) {
-  if (!list.is_array()) return order_error(phrase("Items must be a list"), "items");
-  const auto objects = list.children();
-  if (objects.size() > Order::tickets_max) return wrong_order_size("items");
-  for (const auto& object : objects) {
-    auto item = read_wish(object);
-    if (!item) return std::unexpected{item.error()};
-    const auto ids = object.find("ticketIds");
-    if (ids.has_value() == object.contains("quantity"))
-      return order_error(phrase("Each item must have either quantity or ticketIds"), "items");
-    if (ids) {
-      if (auto added = add_chosen(*ids, item->category, items); !added) return added;
-    } else if (item->quantity > 0) {
-      items.push_back(*std::move(item));
-    }
+struct ItemDraft : WantedItem {
+  std::vector<WantedItem>* all = nullptr;
+};
+
+void add_item(const FormField& ids, ItemDraft& item) {
+  if (ids.is_given() == ids.sibling("quantity").is_given())
+    ids.sibling("items").report(phrase("Each item must have either quantity or ticketIds"));
+  else if (ids.is_given())
+    add_chosen(ids, item.category, *item.all);
+  else if (item.quantity > 0)
+    item.all->push_back(static_cast<const WantedItem&>(item));
+}
+
+const Form<WantedItem> amount_form = wish_of_at_least(0);
+
+const Form<ItemDraft> item_form{
+    std::nullopt,
+    {amount_form,
+     {"together", phrase("Together"), as::Flag{}, &ItemDraft::together},
+     {"ticketIds", {}, as::described(Type::list, {}, Order::tickets_max), add_item}}};
+
+void read_items(const FormField& list, OrderRequest& order) {
+  if (list.is_given() && !list.is_array()) return list.report(phrase("Items must be a list"));
+  if (list.size() > Order::tickets_max) return list.report(wrong_size());
+  for (const FormField& each : list.items()) {
+    ItemDraft item{{}, &order.items};
+    item_form.read(each.as_root(), item);
   }
-  return {};
 }
 
-OrderCheck check_whole_order(const OrderRequest& order) {
+void check_whole_order(const FormField& form, OrderRequest& order) {
   std::uint64_t count = 0;
   std::optional<ShowId> show = order.show;
   for (const WantedItem& item : order.items) {
     count += item.quantity;
     if (!item.ticket && !order.show)
-      return order_error(phrase("ShowId must be provided"), "showId");
+      return form["showId"].report(phrase("ShowId must be provided"));
     if (!item.ticket) continue;
     if (show && show != show_of(*item.ticket))
-      return order_error(phrase("All tickets of an order must belong to one show"), "ticketIds");
+      return form["ticketIds"].report(phrase("All tickets of an order must belong to one show"));
     show = show_of(*item.ticket);
   }
-  if (count == 0 || count > Order::tickets_max) return wrong_order_size("items");
-  return {};
+  if (count == 0 || count > Order::tickets_max) form["items"].report(wrong_size());
 }
 
 }  // namespace
+}  // namespace order_request
 
-std::expected<OrderRequest, Complaint> read_order_request(const JsonValue& body,
-                                                          std::optional<ShowId> default_show) {
-  OrderRequest order{default_show, {}};
-  if (const auto show = body.find("showId")) {
-    order.show = id_in_order<ShowId>(*show);
-    if (!order.show) return order_error(phrase("ShowId must be the id of a show"), "showId");
-  }
-  OrderCheck check;
-  if (const auto ids = body.find("ticketIds")) check = add_chosen(*ids, {}, order.items);
-  if (const auto items = body.find("items"); items && check) check = add_items(*items, order.items);
-  if (check) check = check_whole_order(order);
-  if (!check) return std::unexpected{check.error()};
-  if (!body.contains("code")) return order;
-  const auto typed = read_typed_code(body);
-  if (!typed) return std::unexpected{typed.error().front()};
-  order.code = *typed;
-  if (!order.code.empty()) order.show = order.show_id();
-  return order;
-}
+const Form<WantedItem> wish_form = order_request::wish_of_at_least(1);
+
+const Form<OrderRequest> items_form{
+    code::invalid_order,
+    {{"ticketIds",
+      {},
+      as::described(FieldShape::Type::list, {}, Order::tickets_max),
+      [](const FormField& list, OrderRequest& order) {
+        if (list.is_given()) order_request::add_chosen(list, {}, order.items);
+      }},
+     {"items",
+      {},
+      as::described(FieldShape::Type::list, {}, Order::tickets_max, &order_request::item_form),
+      order_request::read_items},
+     order_request::check_whole_order,
+     {typed_code_form, &OrderRequest::code},
+     [](const FormField& form, OrderRequest& order) {
+       if (!order.code.empty() && !form.has_form_failed()) order.show = order.show_id();
+     }},
+    Errors::first};
+
+const Form<OrderRequest> order_form{code::invalid_order,
+                                    {{"showId",
+                                      [](const FormField& field, OrderRequest& order) {
+                                        order.show = order_request::id_in<ShowId>(field);
+                                        if (field.is_given() && !order.show)
+                                          field.report(phrase("ShowId must be the id of a show"));
+                                      }},
+                                     items_form},
+                                    Errors::first};
+
+const Form<TicketId> single_ticket_form{
+    code::ticket_id_required, {{"ticketId", [](const FormField& field, TicketId& ticket) {
+                                  const auto id = TicketId::parse(field.as_text().value_or(""));
+                                  if (!id) return field.report(phrase("TicketId must be provided"));
+                                  ticket = *id;
+                                }}}};
 
 std::vector<std::string> order_fingerprint(const OrderRequest& wanted) {
   if (wanted.names_one_ticket()) return {wanted.items.front().ticket->hex()};
@@ -122,30 +179,6 @@ std::vector<std::string> order_fingerprint(const OrderRequest& wanted) {
       for (const TicketId& ticket : terms->replaces->tickets) parts.push_back(ticket.hex());
   }
   return parts;
-}
-
-std::expected<WantedItem, Complaint> read_wish(const JsonValue& body) {
-  if (!body.is_object())
-    return order_error(phrase("Expected an object with category and quantity"), "items");
-  WantedItem item;
-  if (const auto category = body.find("category")) {
-    if (category->is_string()) item.category = category->text;
-    if (!category->is_string() || item.category.size() > wanted_category_bytes_max)
-      return order_error(phrase("Category must be the name of one of the show's categories"),
-                         "category");
-  }
-  if (const auto quantity = body.find("quantity")) {
-    const auto count = quantity->as_unsigned();
-    if (!count) return order_error(phrase("Quantity must be a positive whole number"), "quantity");
-    item.quantity = *count;
-    if (item.quantity > Order::tickets_max) return wrong_order_size("quantity");
-  }
-  if (const auto together = body.find("together")) {
-    if (!together->is_boolean())
-      return order_error(phrase("Together must be true or false"), "together");
-    item.together = together->text == "true";
-  }
-  return item;
 }
 
 }  // namespace usher::http

@@ -1,4 +1,4 @@
-// The bodies that order several tickets and join a waiting list.
+// The bodies that order tickets and join a waiting list.
 #pragma once
 
 #include <optional>
@@ -7,16 +7,17 @@
 
 #include "actors/market/sales/checkout.hpp"
 #include "actors/market/shows/allocation/allocator.hpp"
-#include "http/front/errors.hpp"
-#include "http/front/json_value.hpp"
+#include "http/core/form.hpp"
 
 namespace usher::http {
 
-// {showId?, ticketIds?, items?: [{category, quantity, together?} | {ticketIds, category?}]}
-[[nodiscard]] std::expected<OrderRequest, Complaint> read_order_request(
-    const JsonValue& body, std::optional<ShowId> default_show = {});
-// {category?, quantity?}
-[[nodiscard]] std::expected<WantedItem, Complaint> read_wish(const JsonValue& body);
+// {ticketIds?, items?: [{category, quantity, together?} | {ticketIds, category?}], code?}, of the
+// show that the value to start with has.
+extern const Form<OrderRequest> items_form;
+extern const Form<OrderRequest> order_form;      // with {showId?}
+extern const Form<TicketId> single_ticket_form;  // {ticketId}, as in the course
+extern const Form<WantedItem> wish_form;         // {category?, quantity?}
+
 // What makes two requests under one idempotency key the same.
 [[nodiscard]] std::vector<std::string> order_fingerprint(const OrderRequest& wanted);
 

@@ -7,9 +7,12 @@
 #include "actors/market/sales/order_service.hpp"
 #include "actors/market/sales/parts.hpp"
 #include "http/baskets/access.hpp"
+#include "http/baskets/basket_forms.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/conditional.hpp"
 #include "http/core/context.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/form.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/json_views.hpp"
@@ -20,11 +23,9 @@
 #include "http/core/validation.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
-#include "http/front/json_body.hpp"
 #include "http/sales/order_additions.hpp"
 #include "http/sales/order_request.hpp"
 #include "http/sales/placing.hpp"
-#include "http/shows/form_reader.hpp"
 #include "http/shows/occasions.hpp"
 
 namespace usher::http {
@@ -63,45 +64,52 @@ Reply list_orders(Context& context, const Request& request, const Session& sessi
   co_return response;
 }
 
-// `ticketId` may name a standalone ticket, which takes nothing else. The course's contract ignores
-// other fields.
-Validated<OrderRequest> wanted_by(const JsonValue& body, const RouteOptions& options) {
-  if (body.find("ticketId") ||
-      !(body.find("showId") || body.find("ticketIds") || body.find("items"))) {
-    const auto id = validate_order(body);
-    if (!id) return std::unexpected{id.error()};
-    FormReader form{body, code::invalid_order};
-    for (const JsonValue& member : body.children())
-      if (!options.pages.any_parameters && member.key != "ticketId" && member.key != "termsVersion")
-        form.refuse_given({member.key}, phrase("cannot be used with ticketId. Send ticketIds"));
-    return form.finish(OrderRequest{std::nullopt, {WantedItem{{}, 1, false, *id}}});
+// `ticketId` may name a standalone ticket, which takes nothing else.
+const Form<TicketId> nothing_else_form{
+    code::invalid_order, {[](const FormField& form, TicketId&) {
+      for (const std::string_view name : form.names())
+        if (name != "ticketId" && name != "termsVersion")
+          form[name].refuse_if_set(phrase("cannot be used with ticketId. Send ticketIds"));
+    }}};
+
+const Form<Contact> only_if_later_form{
+    code::invalid_order, {[](const FormField& form, Contact&) {
+      if (form["payLater"].text() == "true") return;
+      for (const char* name : {"name", "address", "taxId", "country"})
+        form[name].refuse_if_set(phrase("can only be given for an order that is paid later"));
+    }}};
+
+// The course's contract ignores other fields.
+Validated<OrderRequest> wanted_by(const Body& body, const RouteOptions& options) {
+  const auto has = [&body](const char* name) { return body[name].is_given(); };
+  if (has("ticketId") || !(has("showId") || has("ticketIds") || has("items"))) {
+    auto id = single_ticket_form.read(body);
+    if (id && !options.pages.any_parameters) id = nothing_else_form.read(body, *id);
+    return id.transform([](const TicketId& ticket) {
+      return OrderRequest{std::nullopt, {WantedItem{{}, 1, false, ticket}}};
+    });
   }
-  auto order = read_order_request(body);
-  if (!order) return std::unexpected{Complaints{order.error()}};
-  FormReader form{body, code::invalid_order};
-  if (body.as_text("payLater") != "true")
-    form.refuse_given({"name", "address", "taxId", "country"},
-                      phrase("can only be given for an order that is paid later"));
-  return form.finish(*std::move(order)).and_then([&](OrderRequest wanted) {
-    return with_additions(std::move(wanted), body, options.validation);
-  });
+  auto order = order_form.read(body);
+  if (!order) return order;
+  return only_if_later_form.read(body).and_then(
+      [&](const Contact&) { return with_additions(*std::move(order), body); });
 }
 
 // POST /api/orders {ticketId} | {ticketIds, code?} | {showId, items, code?}
 //   ->  201 | 400 | 401 | 403 | 404 | 422 | 503
-Reply post_order(Context& context, const Request& request, const JsonValue& body,
+Reply post_order(Context& context, const Request& request, const Body& body,
                  const Session& session) {
   auto wanted = co_await wanted_by(body, context.options);
   auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
   Checkout checkout{std::move(wanted), context.options.order_lifetime_ms, {}};
-  if (body.find("exchange") && !body.find("ticketId"))
+  if (body["exchange"].is_given() && !body["ticketId"].is_given())
     co_await add_exchange(context, body, session.user, checkout);
   checkout.once =
       scoped_to(checkout.wanted.show_id().slot(), key,
                 once_of(key, session.user.text, "POST /api/orders",
                         order_fingerprint(context, checkout.wanted), context.deadline()));
-  checkout.wants_whole_order = !body.find("ticketId");  // the answer must have `tickets`
+  checkout.wants_whole_order = !body["ticketId"].is_given();  // the answer must have `tickets`
   const auto placed = co_await place_as(context, request, body, session.user, std::move(checkout));
   if (const auto* order = std::get_if<Seen<Order>>(&placed.order))
     co_return co_await order_response(context, 201, placed.id, *order);
@@ -181,7 +189,10 @@ Reply delete_order(Context& context, const Request&, const Session& session,
 
 void add_order_routes(Routes& routes) {
   routes.on("GET", "/api/orders", {list_orders, signed_in, Paged{.may_be_partial = true}})
-      .on("POST", "/api/orders", {post_order, json_body, signed_in}, claims_key)
+      .on("POST", "/api/orders",
+          takes(single_ticket_form, order_form, extras_form, answers_form, pay_later_form,
+                invoice_form, postal_form, terms_form, exchange_form),
+          {post_order, json_body, signed_in}, claims_key)
       .on("GET", "/api/orders/:id", {get_order, requested_order})
       .on("DELETE", "/api/orders/:id",
           {delete_order, user_or_guest, write_conditions, path_id<OrderId>}, Conditions::judged)

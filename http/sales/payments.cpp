@@ -5,6 +5,8 @@
 #include "actors/market/sales/checkout.hpp"
 #include "http/core/context.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/field_types.hpp"
+#include "http/core/form.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/sessions.hpp"
@@ -13,8 +15,8 @@
 #include "http/front/end_turn.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
-#include "http/front/json_body.hpp"
 #include "http/sales/payment_access.hpp"
+#include "http/sales/payment_forms.hpp"
 #include "http/sales/placing.hpp"
 
 namespace usher::http {
@@ -40,10 +42,10 @@ Response payment_response(const Order::State& order, const PaymentId& id) {
 //   ->  201 | 202 | 400 | 401 | 402 | 404 | 422 | 429 | 503
 // The payment's id is the charge's idempotency key at the gateway, so a repeat under the same
 // Idempotency-Key waits for, or meets, the outcome of the first.
-Reply post_payment(Context& context, const Request& request, const JsonValue& body,
+Reply post_payment(Context& context, const Request& request, const Body& body,
                    const Session& session) {
   Market& market = context.market;
-  const auto payment = co_await validate_payment(body, context.options.validation);
+  const auto payment = co_await payment_form.read(body);
   auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   const auto terms = co_await terms_in(context, body);
 
@@ -77,22 +79,29 @@ std::vector<SyncTopic> topics_to_sync(const SaleAccess& sale) {
   return {SyncTopic::refunds, SyncTopic::disputes};
 }
 
+// Whether the buyer passes the sandbox's challenge.
+const Form<std::optional<bool>> challenge_form{
+    code::bad_request,
+    {{"challenge",
+      {},
+      as::Choice<bool>{{{"pass", true}, {"fail", false}},
+                       phrase("Challenge must be pass or fail"),
+                       as::optional},
+      itself}}};
+
 // POST /api/orders/:id/payment/sync {challenge?}  ->  200 | 400 | 401 | 404 | 409 | 429 | 503
-Reply post_sale_sync(Context& context, const Request& request, const JsonValue& body,
-                     SaleAccess& sale) {
+Reply post_sale_sync(Context& context, const Request& request, const Body& body, SaleAccess& sale) {
   if (sale.caller.user) {
     const auto wait_s = context.allowances[Allowance::gateway_requests].refuse(
         sale.caller.user->text, context.market.now());
     if (wait_s) co_return too_many_requests(*wait_s);
   }
   const auto state = sale.order.state;
-  if (auto* sandbox = sandbox_of(context); sandbox && body.find("challenge")) {
-    const auto result = body.as_text("challenge");
-    if (result != "pass" && result != "fail")
-      co_return error_response(400, phrase("Challenge must be pass or fail"));
+  if (auto* sandbox = sandbox_of(context); sandbox && body["challenge"].is_given()) {
+    const auto passes = co_await challenge_form.read(body);
     if (!sale.viewer.is_buyer) co_return not_authorized();
     if (const auto* open = state->challenged_payment())
-      sandbox->answer_challenge(open->id, result == "pass");
+      sandbox->answer_challenge(open->id, passes == true);
   }
   end_turn(request);
   const auto topics = topics_to_sync(sale);
@@ -108,11 +117,11 @@ Reply post_sale_sync(Context& context, const Request& request, const JsonValue& 
 
 void add_payment_routes(Routes& routes) {
   routes
-      .on("POST", "/api/payments", {post_payment, can_issue_tickets, json_body, user_or_guest},
-          claims_key)
+      .on("POST", "/api/payments", takes(payment_form, terms_form),
+          {post_payment, can_issue_tickets, json_body, user_or_guest}, claims_key)
       .on("GET", "/api/orders/:id/payment", {get_sale, access_sale})
-      .on("POST", "/api/orders/:id/payment/sync", {post_sale_sync, json_body, access_sale},
-          harmless_repeats);
+      .on("POST", "/api/orders/:id/payment/sync", takes(challenge_form),
+          {post_sale_sync, json_body, access_sale}, harmless_repeats);
 }
 
 }  // namespace usher::http

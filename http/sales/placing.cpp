@@ -21,12 +21,17 @@
 
 namespace usher::http {
 
-RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const JsonValue& body) {
-  const auto text = body.as_text("termsVersion");
-  if (text && text->empty()) co_return std::nullopt;
-  const ShopFileId terms = ShopFileId::parse(text.value_or("")).value_or(ShopFileId{});
-  const auto known = co_await attempt(require_terms(context.call_by({}), terms));
-  if (known) co_return std::optional{terms};
+const Form<std::optional<ShopFileId>> terms_form{
+    std::nullopt, {{"termsVersion", [](const FormField& field, std::optional<ShopFileId>& terms) {
+                      if (const auto text = field.as_text(); !text || !text->empty())
+                        terms = ShopFileId::parse(text.value_or("")).value_or(ShopFileId{});
+                    }}}};
+
+RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const Body& body) {
+  const auto terms = co_await terms_form.read(body);
+  if (!terms) co_return std::nullopt;
+  const auto known = co_await attempt(require_terms(context.call_by({}), *terms));
+  if (known) co_return terms;
   if (!is(known.error(), Rejection::not_found)) co_return std::unexpected{problem(known.error())};
   co_return std::unexpected{field_error(
       code::invalid_order, phrase("The shop has no such terms. Reload the page"), "termsVersion")};
@@ -51,11 +56,11 @@ RouteTask<> refuse_address(Context& context, const UserId& seller, const Contact
   co_return {};
 }
 
-RouteTask<> complete_checkout(Context& context, const Request& request, const JsonValue& body,
+RouteTask<> complete_checkout(Context& context, const Request& request, const Body& body,
                               const UserId& caller, Checkout& checkout) {
   const ShowId show = checkout.wanted.show_id();
   checkout.queue_token = queue_token(request, show);
-  if (body.find("termsVersion")) checkout.terms = co_await terms_in(context, body);
+  if (body["termsVersion"].is_given()) checkout.terms = co_await terms_in(context, body);
   if (!checkout.wanted.code.empty())
     checkout.code = co_await typed_code(context, request, caller, show, checkout.wanted.code);
   checkout.standing = co_await standing_of(context, request, caller);
@@ -70,7 +75,7 @@ RouteTask<> complete_checkout(Context& context, const Request& request, const Js
   co_return {};
 }
 
-RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const JsonValue& body,
+RouteTask<PlacedOrder> place_as(Context& context, const Request& request, const Body& body,
                                 UserId caller, Checkout checkout) {
   co_await complete_checkout(context, request, body, caller, checkout);
   const auto guest = checkout.guest ? std::optional{checkout.guest->contact} : std::nullopt;

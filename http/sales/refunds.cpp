@@ -14,7 +14,7 @@
 #include "http/front/end_turn.hpp"
 #include "http/front/json.hpp"
 #include "http/sales/payment_access.hpp"
-#include "http/sales/refund_request.hpp"
+#include "http/sales/payment_forms.hpp"
 
 namespace usher::http {
 namespace {
@@ -76,9 +76,10 @@ RouteTask<Refunder> refunder_of(Context& context, const Request& request) {
 // POST /api/orders/:id/refunds {ticketIds?, relist?, amount?}
 //   ->  201 | 400 | 401 | 403 | 404 | 409 | 422 | 503
 Reply post_refund(Context& context, const Request& request, const Refunder& sale,
-                  const JsonValue& body) {
-  auto refund = co_await read_refund_request(body, /*relists_by_default=*/sale.is_for_show,
-                                             context.options.validation);
+                  const Body& body) {
+  RefundRequest by_default;
+  by_default.relist = sale.is_for_show;
+  auto refund = co_await refund_form.read(body, by_default);
   if (refund.amount && sale.is_holder) co_return not_authorized();
   refund.seller = sale.acts_for;
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
@@ -97,14 +98,14 @@ Reply post_refund(Context& context, const Request& request, const Refunder& sale
 
 // POST /api/orders/:id/void {ticketIds?, reason}  ->  200 | 400 | 401 | 404 | 409 | 503
 // POST /api/orders/:id/relist {ticketIds?}  ->  the same
-Reply change_tickets(decltype(&read_void_request) read, Context& context, const Request& request,
+Reply change_tickets(const Form<RefundRequest>* form, Context& context, const Request& request,
                      const SaleAccess& sale) {
   // The box office may refund its own sales, but voiding one would keep the money.
   const Action needed =
       sale.refund_action() == Action::sell_at_counter ? Action::refund_sale : sale.refund_action();
   co_await authorise(context.call_by(sale.caller), needed, sale.seller);
   const auto body = co_await strict_body(context, request);
-  auto wanted = co_await read(body);
+  auto wanted = co_await form->read(body);
   wanted.id = RefundId{context.market.ids.new_payment_id(sale.id.slot()).bytes()};
   if (!sale.caller.is_operator) wanted.seller = sale.seller;
   const auto action = wanted.only_relists ? AuditAction::relist : AuditAction::void_tickets;
@@ -123,14 +124,14 @@ Reply list_refunds(Context& context, const Request&, const SaleAccess& sale) {
 }  // namespace
 
 void add_refund_routes(Routes& routes) {
-  routes.on("POST", "/api/orders/:id/refunds", {post_refund, refunder_of, strict_body}, claims_key)
+  routes
+      .on("POST", "/api/orders/:id/refunds", takes(refund_form),
+          {post_refund, refunder_of, strict_body}, claims_key)
       .on("GET", "/api/orders/:id/refunds", {list_refunds, access_sale})
-      .on("POST", "/api/orders/:id/void",
-          {std::bind_front(change_tickets, read_void_request), access_sale},
-          replayed_by(replay_sale))
-      .on("POST", "/api/orders/:id/relist",
-          {std::bind_front(change_tickets, read_relist_request), access_sale},
-          replayed_by(replay_sale));
+      .on("POST", "/api/orders/:id/void", takes(void_form),
+          {std::bind_front(change_tickets, &void_form), access_sale}, replayed_by(replay_sale))
+      .on("POST", "/api/orders/:id/relist", takes(relist_form),
+          {std::bind_front(change_tickets, &relist_form), access_sale}, replayed_by(replay_sale));
 }
 
 }  // namespace usher::http

@@ -9,6 +9,7 @@
 #include "base/text.hpp"
 #include "http/accounts/access.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/field_types.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
 #include "http/front/ascii.hpp"
@@ -77,6 +78,7 @@ Reply get_payout_account(Context& context, const Request&, const UserId& seller)
 struct Onboarding {
   NewSeller seller;
   std::string return_url;
+  std::function<bool(const std::string& url)> is_own_page;
 };
 
 // A program may call one node and send the seller back to the shop's public address.
@@ -86,25 +88,36 @@ bool is_page_of_shop(const Context& context, const Request& request, const std::
          (!shop.empty() && (url == shop || url.starts_with(shop + '/')));
 }
 
+void read_return_url(const FormField& field, Onboarding& onboarding) {
+  const std::string& url = onboarding.return_url = field.as_text().value_or("");
+  if (url.size() > return_url_bytes_max || !std::ranges::all_of(url, is_visible) ||
+      !onboarding.is_own_page(url))
+    field.report(phrase("ReturnUrl must be an absolute URL of this site"));
+}
+
+void read_payout_country(const FormField& field, Onboarding& onboarding) {
+  std::string& country = onboarding.seller.country;
+  as::Text{}.read(field, country);
+  std::ranges::transform(country, country.begin(), lower_ascii);
+  if (country.size() != 2 || !std::ranges::all_of(country, is_alpha))
+    field.report(phrase("Country must be a two-letter code, such as US"));
+}
+
+const Form<Onboarding> onboarding_form{
+    code::invalid_onboarding,
+    {{"returnUrl",
+      {},
+      as::described(FieldShape::Type::text, {}, return_url_bytes_max),
+      read_return_url},
+     {"country", read_payout_country}}};
+
 Validated<Onboarding> read_onboarding(const Context& context, const Request& request,
-                                      const JsonValue& body, const UserId& seller) {
-  Complaints complaints;
-  auto url = body.as_text("returnUrl").value_or("");
-  if (url.size() > return_url_bytes_max || !std::all_of(url.begin(), url.end(), is_visible) ||
-      !is_page_of_shop(context, request, url))
-    complaints.push_back(complaint_of(code::invalid_onboarding,
-                                      phrase("ReturnUrl must be an absolute URL of this site"),
-                                      "returnUrl"));
-  auto country =
-      body.find("country") ? body.as_text("country").value_or("") : context.options.connect_country;
-  std::transform(country.begin(), country.end(), country.begin(), lower_ascii);
-  if (country.size() != 2 || !std::all_of(country.begin(), country.end(), is_alpha))
-    complaints.push_back(complaint_of(code::invalid_onboarding,
-                                      phrase("Country must be a two-letter code, such as US"),
-                                      "country"));
-  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
+                                      const Body& body, const UserId& seller) {
   const Session session = context.claimed_session(request).value_or(Session{});
-  return Onboarding{{seller, session.email.value_or(""), std::move(country)}, std::move(url)};
+  return onboarding_form.read(
+      body, {{seller, session.email.value_or(""), context.options.connect_country},
+             {},
+             std::bind_front(is_page_of_shop, std::cref(context), std::cref(request))});
 }
 
 Response onboarding_problem(const AdminFailure& failure) {
@@ -116,7 +129,7 @@ Response onboarding_problem(const AdminFailure& failure) {
 }
 
 // POST /api/seller/onboarding {returnUrl, country?}  ->  201 | 400 | 401 | 429 | 503
-Reply post_onboarding(Context& context, const Request& request, const JsonValue& body,
+Reply post_onboarding(Context& context, const Request& request, const Body& body,
                       const UserId& seller) {
   if (!context.options.connect) co_return without_connect();
   const auto onboarding = co_await read_onboarding(context, request, body, seller);
@@ -184,7 +197,7 @@ void add_seller_account_routes(Routes& routes) {
   routes
       .on("GET", "/api/seller/account",
           {get_payout_account, allowed_to(Action::view_draft, seller_for)})
-      .on("POST", "/api/seller/onboarding",
+      .on("POST", "/api/seller/onboarding", takes(onboarding_form),
           {post_onboarding, json_body, allowed_to(Action::manage_payouts, seller_for)},
           harmless_repeats)
       .on("POST", "/api/seller/dashboard",

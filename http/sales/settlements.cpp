@@ -10,6 +10,7 @@
 #include "http/core/auth.hpp"
 #include "http/core/context.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/field_types.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/json_views.hpp"
 #include "http/core/paging.hpp"
@@ -87,64 +88,46 @@ Reply list_unsettled(Context& context, const Request& request, const Paging& pag
   co_return response;
 }
 
-std::optional<Order::Verdict> verdict_named(std::string_view name) {
-  using Verdict = Order::Verdict;
-  for (const auto verdict : {Verdict::captured, Verdict::not_charged, Verdict::refunded})
-    if (usher::http::name_of(verdict) == name) return verdict;
-  return std::nullopt;
-}
-
-struct Settlement {
-  OrderId order;
-  Order::SettleByOperator command;
+struct Settlement : Order::SettleByOperator {
+  OrderId order = {};
 };
 
-std::expected<Settlement, Complaints> read_settlement(const PaymentId& payment,
-                                                      const JsonValue& body) {
-  Complaints complaints;
-  Settlement settlement;
-  settlement.command.payment = payment;
-  const auto order = OrderId::parse(body.as_text("orderId").value_or(""));
-  if (order)
-    settlement.order = *order;
-  else
-    complaints.push_back(
-        complaint_of(code::invalid_settlement, phrase("OrderId must be provided"), "orderId"));
-  const auto verdict = verdict_named(body.as_text("verdict").value_or(""));
-  if (verdict)
-    settlement.command.verdict = *verdict;
-  else
-    complaints.push_back(complaint_of(code::invalid_settlement,
-                                      phrase("Verdict must be captured, not_charged or refunded"),
-                                      "verdict"));
-  // Pasted from the gateway's page, maybe with what stands around it there.
-  auto& charge = settlement.command.charge;
-  charge = without_blanks(body.as_text("charge").value_or(""));
-  if (!std::all_of(charge.begin(), charge.end(), is_visible))
-    complaints.push_back(
-        complaint_of(code::invalid_settlement, phrase("Charge must be one word"), "charge"));
-  if (verdict == Order::Verdict::captured && charge.empty())
-    complaints.push_back(complaint_of(
-        code::invalid_settlement, phrase("The gateway's charge id must be provided"), "charge"));
-  if (charge.size() > charge_bytes_max)
-    complaints.push_back(
-        complaint_of(code::invalid_settlement, phrase("Charge is too long"), "charge"));
-  settlement.command.note = body.as_text("note").value_or("");
-  if (settlement.command.note.empty())
-    complaints.push_back(
-        complaint_of(code::invalid_settlement, phrase("A note must say how you know"), "note"));
-  if (settlement.command.note.size() > note_bytes_max)
-    complaints.push_back(
-        complaint_of(code::invalid_settlement, phrase("Note is too long"), "note"));
-  const auto despite = body.find("despiteDispute");
-  if (despite && !despite->is_boolean())
-    complaints.push_back(complaint_of(code::invalid_settlement,
-                                      phrase("DespiteDispute must be true or false"),
-                                      "despiteDispute"));
-  if (despite && despite->text == "true") settlement.command.despite_dispute = true;
-  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
-  return settlement;
+// It is pasted from the gateway's page, maybe with the blanks around it.
+void read_charge(const FormField& field, Settlement& settlement) {
+  const std::string& charge = settlement.charge = without_blanks(field.as_text().value_or(""));
+  if (!std::ranges::all_of(charge, is_visible)) field.report(phrase("Charge must be one word"));
+  if (field.sibling("verdict").text() == "captured" && charge.empty())
+    field.report(phrase("The gateway's charge id must be provided"));
+  if (charge.size() > charge_bytes_max) field.report(phrase("Charge is too long"));
 }
+
+void read_note(const FormField& field, Settlement& settlement) {
+  settlement.note = field.as_text().value_or("");
+  if (settlement.note.empty()) field.report(phrase("A note must say how you know"));
+  if (settlement.note.size() > note_bytes_max) field.report(phrase("Note is too long"));
+}
+
+const Form<Settlement> settlement_form{
+    code::invalid_settlement,
+    {{"orderId",
+      [](const FormField& field, Settlement& settlement) {
+        const auto id = OrderId::parse(field.as_text().value_or(""));
+        if (!id) return field.report(phrase("OrderId must be provided"));
+        settlement.order = *id;
+      }},
+     {"verdict",
+      {},
+      as::Choice<Order::Verdict>{{{"captured", Order::Verdict::captured},
+                                  {"not_charged", Order::Verdict::not_charged},
+                                  {"refunded", Order::Verdict::refunded}},
+                                 phrase("Verdict must be captured, not_charged or refunded")},
+      &Settlement::verdict},
+     {"charge", {}, as::described(FieldShape::Type::text, {}, charge_bytes_max), read_charge},
+     {"note", {}, as::described(FieldShape::Type::text, {}, note_bytes_max), read_note},
+     {"despiteDispute", phrase("DespiteDispute"), as::Flag{},
+      [](Settlement& settlement, bool is_set) {
+        if (is_set) settlement.despite_dispute = true;
+      }}}};
 
 Response payment_response(const Context& context, const OrderId& id, const Order::State& order,
                           const PaymentId& wanted) {
@@ -157,10 +140,11 @@ Response payment_response(const Context& context, const OrderId& id, const Order
 // POST /api/admin/payments/:id/settle {orderId, verdict, charge?, note, despiteDispute?}
 //   ->  200 | 400 | 401 | 404
 // What the operator has found out becomes an event of the order.
-Reply post_settlement(Context& context, const Request&, const JsonValue& body,
+Reply post_settlement(Context& context, const Request&, const Body& body,
                       const PaymentId& payment) {
-  auto settlement = co_await read_settlement(payment, body);
-  Order::Command command = std::move(settlement.command);
+  auto settlement = co_await settlement_form.read(body);
+  settlement.payment = payment;
+  Order::Command command = static_cast<const Order::SettleByOperator&>(settlement);
   const auto order = co_await attempt(
       context.market.orders.ask(settlement.order, std::move(command), context.ask_options()));
   if (!order && is(order.error(), Rejection::payment_disputed))
@@ -172,11 +156,11 @@ Reply post_settlement(Context& context, const Request&, const JsonValue& body,
   co_return payment_response(context, settlement.order, *order->state, payment);
 }
 
-Reply replay_settlement(Context& context, const Request&, const JsonValue& body,
+Reply replay_settlement(Context& context, const Request&, const Body& body,
                         const PaymentId& payment) {
-  const auto settlement = co_await read_settlement(payment, body);
+  const auto settlement = co_await settlement_form.read(body);
   const auto order = co_await context.market.orders.get(settlement.order, context.deadline());
-  co_return payment_response(context, settlement.order, *order.state, settlement.command.payment);
+  co_return payment_response(context, settlement.order, *order.state, payment);
 }
 
 }  // namespace
@@ -185,7 +169,7 @@ void add_settlement_routes(Routes& routes) {
   routes
       .on("GET", "/api/admin/payments/unsettled",
           {list_unsettled, operator_only, Paged{.cursor_scope = "unsettled"}})
-      .on("POST", "/api/admin/payments/:id/settle",
+      .on("POST", "/api/admin/payments/:id/settle", takes(settlement_form),
           {post_settlement, operator_only, json_body, path_id<PaymentId>},
           replayed_by({replay_settlement, json_body, path_id<PaymentId>}));
 }

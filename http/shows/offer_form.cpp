@@ -2,221 +2,303 @@
 
 #include <algorithm>
 #include <cctype>
-#include <format>
-#include <iterator>
 #include <utility>
 
 #include "actors/market/shows/local_time.hpp"
+#include "http/core/field_types.hpp"
 #include "http/front/etag.hpp"
 #include "http/front/text.hpp"
 #include "http/shows/imports/cells.hpp"
 
 namespace usher::http {
-namespace offer_form {
+namespace show_offer {
 namespace {
 
-using Field = FormReader::Field;
-
 constexpr DurationMs minute_ms = 60'000, day_ms = 86'400'000;
+constexpr std::uint64_t pay_later_days_max = 90, entry_minutes_max = 24 * std::uint64_t{60};
 
-std::string nth(const char* list, std::size_t index) { return std::format("{}[{}]", list, index); }
+using Number = as::Whole::Value;
+using Items = std::vector<FormField>;
 
-std::string label_in(FormReader& part, const Field& field) {
-  const auto label = read_label(part.body().text_of(field.name));
-  if (!label) part.complain(field, label.error());
-  return label.value_or("");
+// ---- categories and extras
+
+struct OfferDraft : Show::Category {
+  ShowDraft* show = nullptr;
+  const std::vector<Show::Category>* known = nullptr;  // of its kind, before this edit
+  std::string former_name = {};
+  bool is_new = true;
+  Show::SaleWindow sale = {};
+
+  // Notes a new name. Null if the show has nothing of the old one.
+  const Show::Category* find_former() {
+    if (!former_name.empty()) show->renames.push_back({former_name, name});
+    const auto old = Show::CategoryIndex{*known}.find(former_name.empty() ? name : former_name);
+    is_new = !old;
+    return old ? &(*known)[*old] : nullptr;
+  }
+};
+
+void set_hidden(OfferDraft& offer, bool is_hidden) {
+  offer.is_hidden = is_hidden ? std::optional{true} : std::nullopt;
 }
 
-void read_terms_of_extra(FormReader& part, Show::Category& extra) {
-  const JsonValue& body = part.body();
-  ExtraTerms terms = extra.extra.value_or(ExtraTerms{});
-  part.read_flag({"donation", phrase("Donation")}, body.find("donation"), terms.is_donation);
-  const Field rate{"taxRate", phrase("The tax rate")};
-  if (const auto node = body.find(rate.name)) terms.tax_rate = part.tax_rate(*node, rate);
-  if (terms.is_donation && terms.tax_rate)
-    part.complain(rate, phrase("does not apply to a donation"));
-  extra.extra = terms;
-  const Field quota{"capacity", phrase("The quota")};
-  if (const auto node = body.find(quota.name))
-    extra.capacity = part.whole(*node, quota, 0, Show::extra_quota_max);
-  extra.capacity = extra.capacity.value_or(Show::extra_quota_max);
-  bool is_hidden = extra.is_hidden.has_value();
-  part.read_flag({"hidden", phrase("Hidden")}, body.find("hidden"), is_hidden);
-  extra.is_hidden = is_hidden ? std::optional{true} : std::nullopt;
+Form<OfferDraft>::Row::Read window_time(std::optional<TimeMs> Show::SaleWindow::* time) {
+  return [time](const FormField& field, OfferDraft& offer) {
+    if (offer.show->has_valid_zone)
+      as::read_local_time(field, offer.show->time_zone, offer.sale.*time);
+  };
 }
 
-bool is_question_id(std::string_view id) {
+const Form<OfferDraft> window_form{
+    std::nullopt,
+    {[](const FormField&, OfferDraft& offer) {
+       offer.sale = offer.window.value_or(Show::SaleWindow{});
+     },
+     {"saleOpensAt", phrase("The start of the sale"), window_time(&Show::SaleWindow::opens_at)},
+     {"saleClosesAt", phrase("The end of the sale"), window_time(&Show::SaleWindow::closes_at)},
+     [](const FormField& form, OfferDraft& offer) {
+       if (offer.sale.closes_at && offer.sale.closes_at <= offer.sale.opens_at)
+         form["saleClosesAt"].refuse(phrase("must be after the start"));
+       offer.window.reset();
+       if (offer.sale != Show::SaleWindow{}) offer.window = offer.sale;
+     }}};
+
+enum class EntryKind { once, daily, window };
+
+void set_entry(const FormField& field, OfferDraft& offer, std::optional<EntryKind> kind) {
+  if (kind == EntryKind::once || field.is_blank()) offer.entry.reset();
+  if (kind == EntryKind::daily) offer.entry = EntryRule{true};
+  if (kind == EntryKind::window && (!offer.entry || offer.entry->is_daily))
+    offer.entry = EntryRule{};
+}
+
+bool has_entry_window(const OfferDraft& offer) { return offer.entry && !offer.entry->is_daily; }
+
+Form<OfferDraft>::Row entry_minutes(std::string_view name, Phrase label,
+                                    DurationMs EntryRule::* span) {
+  const auto set = [span](OfferDraft& offer, Number minutes) {
+    offer.entry.value().*span = static_cast<DurationMs>(minutes.value_or(0)) * minute_ms;
+  };
+  return Form<OfferDraft>::Row{name, std::move(label), as::Whole{0, entry_minutes_max}, set}.when(
+      has_entry_window);
+}
+
+FieldLabel of_category(Phrase subject) {
+  return FieldLabel{[subject = std::move(subject)](std::size_t index) {
+    return phrase("{0} of category {1}", subject, index + 1);
+  }};
+}
+
+void read_category_price(const FormField& field, OfferDraft& offer) {
+  const auto price = read_show_price(field.plain_text(), field.limits());
+  if (!price) return field.refuse(price.error());
+  offer.price = *price;
+}
+
+// A client that does not know of hidden categories must not reveal one.
+void keep_rules_of_category(const FormField&, OfferDraft& offer) {
+  const Show::Category* old = offer.find_former();
+  if (!old) return;
+  offer.is_hidden = old->is_hidden;
+  offer.window = old->window;
+  offer.entry = old->entry;
+}
+
+const Form<OfferDraft> category_form{
+    std::nullopt,
+    {{"name", of_category(phrase("The name")), as::Name{}, &OfferDraft::name},
+     {"price", of_category(phrase("The price")), read_category_price},
+     {"sharesWith", of_category(phrase("The {0}", "sharesWith")), as::Name{as::optional},
+      &OfferDraft::shares},
+     {"formerName", of_category(phrase("The {0}", "formerName")), as::Name{as::optional},
+      &OfferDraft::former_name},
+     keep_rules_of_category,
+     {"hidden", of_category(phrase("The {0}", "hidden")), as::Flag{}, set_hidden},
+     {"capacity", of_category(phrase("The capacity")), as::Whole{0, Show::places_max},
+      &OfferDraft::capacity},
+     window_form,
+     {"entry", phrase("The rule of entry"),
+      as::Choice<EntryKind>{
+          {{"once", EntryKind::once}, {"daily", EntryKind::daily}, {"window", EntryKind::window}},
+          phrase("must be once, daily or window"),
+          as::nullable},
+      set_entry},
+     entry_minutes("entryMinutesBefore", phrase("The start of entry"), &EntryRule::opens_before_ms),
+     entry_minutes("entryMinutesAfter", phrase("The end of entry"), &EntryRule::closes_after_ms),
+     [](const FormField& form, OfferDraft& offer) {
+       if (has_entry_window(offer) && offer.entry == EntryRule{})
+         form["entryMinutesAfter"].refuse(phrase("is required"));
+     }}};
+
+void keep_terms_of_extra(const FormField&, OfferDraft& offer) {
+  const std::string name = offer.name;
+  if (const Show::Category* old = offer.find_former()) static_cast<Show::Category&>(offer) = *old;
+  offer.name = name;
+  offer.extra = offer.extra.value_or(ExtraTerms{});
+}
+
+ExtraTerms& terms_of(OfferDraft& offer) { return offer.extra.value(); }
+
+const Form<OfferDraft> extra_form{
+    std::nullopt,
+    {{"name", phrase("The name"), as::Name{}, &OfferDraft::name},
+     {"formerName", phrase("The name"), as::Name{as::optional}, &OfferDraft::former_name},
+     keep_terms_of_extra,
+     {"donation", phrase("Donation"), as::Flag{},
+      [](OfferDraft& offer) -> bool& { return terms_of(offer).is_donation; }},
+     {"taxRate", phrase("The tax rate"), as::TaxRate{},
+      [](OfferDraft& offer, Number rate) { terms_of(offer).tax_rate = rate; }},
+     [](const FormField& form, OfferDraft& offer) {
+       if (terms_of(offer).is_donation && terms_of(offer).tax_rate)
+         form["taxRate"].refuse(phrase("does not apply to a donation"));
+     },
+     {"capacity", phrase("The quota"), as::Whole{0, Show::extra_quota_max}, &OfferDraft::capacity},
+     {"hidden", phrase("Hidden"), as::Flag{}, set_hidden},
+     [](const FormField& form, OfferDraft& offer) {
+       offer.capacity = offer.capacity.value_or(Show::extra_quota_max);
+       if (offer.is_new && !terms_of(offer).is_donation && form["price"].plain_text().empty())
+         form["price"].refuse(phrase("is required"));
+     },
+     {"price", phrase("The price"), as::Amount{}, &OfferDraft::price},
+     window_form}};
+
+// The list replaces either the extras or the categories.
+void replace_offer(bool are_extras, ShowDraft& show, const Items& items) {
+  std::vector<Show::Category> known, kept;
+  for (Show::Category& each : show.offer)
+    (each.extra.has_value() == are_extras ? known : kept).push_back(std::move(each));
+  std::vector<Show::Category> given;
+  for (const FormField& item : items) {
+    OfferDraft draft{{}, &show, &known};
+    (are_extras ? extra_form : category_form).read(item, draft);
+    given.push_back(static_cast<Show::Category&&>(draft));
+  }
+  show.offer = std::move(are_extras ? kept : given);
+  show.offer.append_range(are_extras ? given : kept);
+}
+
+void move_windows(const FormField&, ShowDraft& show) {
+  for (Show::Category& category : show.offer)
+    if (category.window)
+      for (auto* time : {&category.window->opens_at, &category.window->closes_at})
+        if (*time && show.follows(*time)) **time += show.starts_at - show.before.starts_at;
+}
+
+// ---- questions
+
+void read_question_id(const FormField& field, Question& question) {
   const auto fits = [](unsigned char c) { return std::isalnum(c) != 0 || c == '-' || c == '_'; };
-  return id.size() <= question_id_bytes_max && std::ranges::all_of(id, fits);
-}
-
-std::vector<std::string> options_in(FormReader& part) {
-  const Field field{"options", phrase("The options")};
-  const auto nodes = part.body().list_of(field.name);
-  std::vector<std::string> options;
-  if (nodes.size() <= Question::options_max)
-    for (const JsonValue& node : nodes)
-      if (const std::string text = read_label(node.text).value_or("");
-          !text.empty() && count_code_points(text) <= Question::option_length_max &&
-          !std::ranges::contains(options, text))
-        options.push_back(text);
-  if (options.empty() || options.size() != nodes.size())
-    part.complain(field, phrase("must be 1 to {0} different texts of at most {1} characters",
-                                Question::options_max, Question::option_length_max));
-  return options;
-}
-
-Question question_in(FormReader& part) {
-  using enum Question::Kind;
-  const JsonValue& body = part.body();
-  Question question{std::string{body.text_of("id")}};
-  part.read_line({"text", phrase("The question")}, Question::text_length_max, question.text);
+  question.id = field.plain_text();
   if (question.id.empty()) question.id = 'q' + hex_hash(question.text).substr(0, 8);
-  if (!is_question_id(question.id))
-    part.complain({"id", phrase("The ID")},
-                  phrase("must have at most {0} letters, digits, dashes and underscores",
-                         question_id_bytes_max));
-  bool is_known = !body.contains("kind");
-  for (const auto kind : {text, choice, yes_no, name, consent})
-    if (body.text_of("kind") == name_of(kind)) {
-      question.kind = kind;
-      is_known = true;
-    }
-  if (!is_known)
-    part.complain({"kind", phrase("The kind")},
-                  phrase("must be text, choice, yes_no, name or consent"));
-  const Field required{"required", phrase("Required")};
-  part.read_flag({"perTicket", phrase("PerTicket")}, body.find("perTicket"),
-                 question.is_per_ticket);
-  part.read_flag(required, body.find(required.name), question.is_required);
-  if (question.kind == name) question.is_per_ticket = true;
-  if (question.kind == consent && question.is_required)
-    part.complain({required.name, phrase("A consent")}, phrase("cannot be required"));
-  if (question.kind == choice) question.options = options_in(part);
-  return question;
+  if (question.id.size() > question_id_bytes_max || !std::ranges::all_of(question.id, fits))
+    field.refuse(phrase("must have at most {0} letters, digits, dashes and underscores",
+                        question_id_bytes_max));
 }
 
-void read_pay_later(FormReader& form, const ValidationLimits& limits, Show::Details& show) {
-  const Field days{"payLaterDays", phrase("The time to pay")};
-  const Field places{"payLaterPlaces", phrase("The limit on unpaid tickets")};
-  Show::PayLaterTerms terms = show.pay_later.value_or(Show::PayLaterTerms{});
-  if (const auto node = form.body().find(days.name))
-    terms.within_ms =
-        static_cast<DurationMs>(form.whole(*node, days, 1, pay_later_days_max).value_or(0)) *
-        day_ms;
-  if (const auto node = form.body().find(places.name))
-    terms.places_max = form.whole(*node, places, 1, Show::places_max).value_or(0);
-  const bool is_new = !show.pay_later;
-  show.pay_later.reset();
-  if (terms.within_ms == 0) return;
-  if (terms.places_max == 0) form.complain(places, phrase("is required"));
-  if (limits.makes_payouts && is_new) form.complain(days, phrase("needs a shop without payouts"));
-  show.pay_later = terms;
+std::optional<std::string> parse_option(const JsonValue& value) {
+  std::string text = read_label(value.text()).value_or("");
+  if (text.empty() || count_code_points(text) > Question::option_length_max) return std::nullopt;
+  return text;
 }
 
-}  // namespace
-}  // namespace offer_form
+using enum Question::Kind;
 
-void read_sale_window(FormReader& part, const std::string& zone, Show::Category& category) {
-  Show::SaleWindow window = category.window.value_or(Show::SaleWindow{});
-  const auto read = [&](const FormReader::Field& field, std::optional<TimeMs>& time) {
-    const auto node = part.body().find(field.name);
-    if (!node) return;
-    time.reset();
-    if (FormReader::is_blank(*node) || !is_time_zone(zone)) return;
-    const auto parsed = parse_local_time(node->text, zone);
-    if (!parsed) return part.complain(field, parsed.error());
-    time = *parsed;
-  };
-  const FormReader::Field closes{"saleClosesAt", phrase("The end of the sale")};
-  read({"saleOpensAt", phrase("The start of the sale")}, window.opens_at);
-  read(closes, window.closes_at);
-  if (window.closes_at && window.closes_at <= window.opens_at)
-    part.complain(closes, phrase("must be after the start"));
-  category.window.reset();
-  if (window != Show::SaleWindow{}) category.window = window;
-}
+const Form<Question> question_form{
+    std::nullopt,
+    {{"text", phrase("The question"), as::Line{Question::text_length_max}, &Question::text},
+     {"id", phrase("The ID"), as::described(FieldShape::Type::text, {}, question_id_bytes_max),
+      read_question_id},
+     {"kind", phrase("The kind"),
+      as::Choice<Question::Kind>{{{"text", text},
+                                  {"choice", choice},
+                                  {"yes_no", yes_no},
+                                  {"name", name},
+                                  {"consent", consent}},
+                                 phrase("must be text, choice, yes_no, name or consent"),
+                                 as::optional},
+      &Question::kind},
+     {"perTicket", phrase("PerTicket"), as::Flag{}, &Question::is_per_ticket},
+     {"required", phrase("Required"), as::Flag{}, &Question::is_required},
+     [](const FormField& form, Question& question) {
+       if (question.kind == name) question.is_per_ticket = true;
+       if (question.kind == consent && question.is_required)
+         form["required"].refuse(phrase("A consent"), phrase("cannot be required"));
+     },
+     Form<Question>::Row{"options", phrase("The options"),
+                         as::Values<std::string>{
+                             {1, Question::options_max,
+                              phrase("must be 1 to {0} different texts of at most {1} characters",
+                                     Question::options_max, Question::option_length_max)},
+                             parse_option},
+                         &Question::options}
+         .when([](const Question& question) { return question.kind == choice; })}};
 
-void read_entry_rule(FormReader& part, Show::Category& category) {
-  const JsonValue& body = part.body();
-  if (const auto node = body.find("entry")) {
-    const bool is_once = FormReader::is_blank(*node) || node->text == "once";
-    if (is_once) category.entry.reset();
-    if (node->text == "daily") category.entry = EntryRule{true};
-    if (node->text == "window" && (!category.entry || category.entry->is_daily))
-      category.entry = EntryRule{};
-    if (!is_once && node->text != "daily" && node->text != "window")
-      return part.complain({"entry", phrase("The rule of entry")},
-                           phrase("must be once, daily or window"));
-  }
-  if (!category.entry || category.entry->is_daily) return;
-  const auto read = [&](const FormReader::Field& field, DurationMs& span) {
-    if (const auto node = body.find(field.name))
-      span = static_cast<DurationMs>(part.whole(*node, field, 0, entry_minutes_max).value_or(0)) *
-             offer_form::minute_ms;
-  };
-  const FormReader::Field closes{"entryMinutesAfter", phrase("The end of entry")};
-  read({"entryMinutesBefore", phrase("The start of entry")}, category.entry->opens_before_ms);
-  read(closes, category.entry->closes_after_ms);
-  if (*category.entry == EntryRule{}) part.complain(closes, phrase("is required"));
-}
-
-std::vector<Show::Category> read_extras(FormReader& form, const std::string& zone,
-                                        const ValidationLimits& limits,
-                                        const std::vector<Show::Category>& before,
-                                        std::vector<Show::Rename>& renames) {
-  using offer_form::label_in;
-  std::vector<Show::Category> known, extras;
-  std::ranges::copy_if(before, std::back_inserter(known),
-                       [](const Show::Category& each) { return each.extra.has_value(); });
-  if (!form.body().contains("extras")) return known;
-  for (const JsonValue& node : form.objects({"extras", phrase("Extras")}, Show::extras_max)) {
-    FormReader part = form.part(node, offer_form::nth("extras", extras.size()));
-    const std::string name = label_in(part, {"name", phrase("The name")});
-    if (name.empty()) part.complain({"name", phrase("The name")}, phrase("is required"));
-    const std::string former = label_in(part, {"formerName", phrase("The name")});
-    if (!former.empty()) renames.push_back({former, name});
-    const auto old = Show::CategoryIndex{known}.find(former.empty() ? name : former);
-    Show::Category& extra = extras.emplace_back(old ? known[*old] : Show::Category{});
-    extra.name = name;
-    offer_form::read_terms_of_extra(part, extra);
-    const FormReader::Field price{"price", phrase("The price")};
-    if (!old && !extra.extra.value().is_donation && node.text_of(price.name).empty())
-      part.complain(price, phrase("is required"));
-    part.read_amount(price, limits, extra.price);
-    read_sale_window(part, zone, extra);
-  }
-  return extras;
-}
-
-void read_questions(FormReader& form, Show::Details& show) {
-  if (!form.body().contains("questions")) return;
+void set_questions(ShowDraft& show, const Items& items) {
   std::vector<Question> questions;
-  for (const JsonValue& node :
-       form.objects({"questions", phrase("Questions")}, Question::per_show_max)) {
-    FormReader part = form.part(node, offer_form::nth("questions", questions.size()));
-    Question question = offer_form::question_in(part);
+  for (const FormField& item : items) {
+    Question question;
+    question_form.read(item, question);
     if (std::ranges::contains(questions, question.id, &Question::id))
-      part.complain({"text", phrase("The question")}, phrase("appears twice"));
+      item["text"].refuse(phrase("The question"), phrase("appears twice"));
     questions.push_back(std::move(question));
   }
   show.questions.reset();
   if (!questions.empty()) show.questions = std::move(questions);
 }
 
-void read_payment_rules(FormReader& form, const ValidationLimits& limits, Show::Details& show) {
-  offer_form::read_pay_later(form, limits, show);
-  const FormReader::Field fee_field{"resaleFee", phrase("The resale fee")};
-  Money fee = show.resale_fee.value_or(Money{});
-  form.read_amount(fee_field, limits, fee);
-  if (limits.makes_payouts && fee != Money{} && show.resale_fee.as_optional() != fee)
-    form.complain(fee_field, phrase("needs a shop without payouts"));
-  show.resale_fee = fee == Money{} ? std::nullopt : std::optional{fee};
-  const auto above = form.body().find("addressAbove");
-  if (!above) return;
-  Money amount;
-  form.read_amount({"addressAbove", phrase("The amount")}, limits, amount);
-  show.address_above = FormReader::is_blank(*above) ? std::nullopt : std::optional{amount};
+// ---- paying
+
+Show::PayLaterTerms& pay_later_of(ShowDraft& show) {
+  return show.pay_later ? *show.pay_later : show.pay_later.emplace();
 }
+
+void check_pay_later(const FormField& form, ShowDraft& show) {
+  if (pay_later_of(show).within_ms == 0) return show.pay_later.reset();
+  if (pay_later_of(show).places_max == 0) form["payLaterPlaces"].refuse(phrase("is required"));
+  if (form.limits().makes_payouts && !show.before.pay_later)
+    form["payLaterDays"].refuse(phrase("needs a shop without payouts"));
+}
+
+void set_resale_fee(const FormField& field, ShowDraft& show, Money fee) {
+  if (field.limits().makes_payouts && fee != Money{} && show.resale_fee.as_optional() != fee)
+    field.refuse(phrase("needs a shop without payouts"));
+  show.resale_fee = fee == Money{} ? std::nullopt : std::optional{fee};
+}
+
+}  // namespace
+}  // namespace show_offer
+
+const Form<ShowDraft> offer_form = [] {
+  using namespace show_offer;
+  return Form<ShowDraft>{
+      std::nullopt,
+      {{"questions", phrase("Questions"), as::Objects{question_form, Question::per_show_max},
+        set_questions},
+       {"payLaterDays", phrase("The time to pay"), as::Whole{1, pay_later_days_max},
+        [](ShowDraft& show, Number days) {
+          pay_later_of(show).within_ms =
+              static_cast<DurationMs>(days.value_or(0)) * show_offer::day_ms;
+        }},
+       {"payLaterPlaces", phrase("The limit on unpaid tickets"), as::Whole{1, Show::places_max},
+        [](ShowDraft& show, Number places) { pay_later_of(show).places_max = places.value_or(0); }},
+       check_pay_later,
+       {"resaleFee", phrase("The resale fee"), as::Amount{}, set_resale_fee},
+       {"addressAbove", phrase("The amount"), as::Amount{},
+        [](const FormField& field, ShowDraft& show, Money amount) {
+          show.address_above = field.is_blank() ? std::nullopt : std::optional{amount};
+        }},
+       move_windows,
+       {"extras", phrase("Extras"), as::Objects{extra_form, Show::extras_max},
+        [](ShowDraft& show, const Items& items) {
+          replace_offer(/*are_extras=*/true, show, items);
+        }},
+       {"categories", phrase("Categories"),
+        as::List{0, Show::categories_max,
+                 phrase("must be a list of at most {0}", Show::categories_max), as::optional,
+                 &category_form},
+        [](ShowDraft& show, const Items& items) {
+          replace_offer(/*are_extras=*/false, show, items);
+        }}}};
+}();
 
 }  // namespace usher::http

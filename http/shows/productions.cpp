@@ -112,11 +112,10 @@ Reply change_and_respond(Context& context, ProductionId id, Production::Command 
 }
 
 // POST /api/productions {dates, ...}  ->  201 | 400 | 401 | 403 | 409 | 503
-Reply post_production(Context& context, const Request& request, const JsonValue& body,
+Reply post_production(Context& context, const Request& request, const Body& body,
                       const UserId& seller) {
   const std::string zone = co_await time_zone_of_form(context, body, seller);
-  auto form = co_await read_production_form(body, nullptr, context.options.validation,
-                                            context.market.now(), zone);
+  auto form = co_await read_production_form(body, nullptr, context.market.now(), zone);
   co_await refuse_tax_without_invoices(context, seller, form.details);
   const auto claimed = co_await attempt_of(context, request);
   const ProductionId id{aligned_show_id(claimed.id).bytes()};
@@ -150,11 +149,10 @@ RouteTask<> refuse_common_organizer(Context& context, Found found, std::string o
 
 // PUT /api/productions/:id  ->  200 | 400 | 401 | 403 | 404 | 412 | 503
 // The body is merged into the model that was read, so only that model may be replaced.
-Reply put_production(Context& context, const Request& request, const JsonValue& body) {
+Reply put_production(Context& context, const Request& request, const Body& body) {
   for (int tries = 0; tries < edit_attempts_max; ++tries) {
     auto found = co_await own_production(context, request, Action::manage_show);
-    const auto form = co_await read_production_form(body, &found.show(), context.options.validation,
-                                                    context.market.now());
+    const auto form = co_await read_production_form(body, &found.show(), context.market.now());
     co_await refuse_common_organizer(context, found, form.details.organizer);
     co_await refuse_tax_without_invoices(context, found.show().seller, form.details);
     co_await charge_change(context, request, found.model(), /*is_show=*/false, request.body.size());
@@ -190,8 +188,7 @@ Validated<std::vector<Production::Date>> without_known(std::vector<Production::D
 }
 
 // POST /api/productions/:id/dates {dates}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
-Reply post_dates(Context& context, const Request& request, const JsonValue& body,
-                 const Found& found) {
+Reply post_dates(Context& context, const Request& request, const Body& body, const Found& found) {
   const auto starts = co_await read_dates(body, found.show().details, context.market.now());
   const auto claimed = co_await attempt_of(context, request);
   const auto known = co_await read_dates_of(context, found, /*is_recent=*/false);
@@ -253,12 +250,15 @@ void add_production_routes(Routes& routes) {
   const auto moving = [](Show::Stage stage, Action action = Action::manage_show) {
     return Route{std::bind_front(move_all, stage), allowed_to(action, own_production)};
   };
-  routes.on("POST", "/api/productions", post_production_route, replayed_by(post_production_route))
+  routes
+      .on("POST", "/api/productions", takes(production_fields, date_fields), post_production_route,
+          replayed_by(post_production_route))
       .on("GET", "/api/productions/mine",
           {list_mine, allowed_to(Action::view_draft, seller_for), Paged{}})
       .on("GET", "/api/productions/:id", get_production)
-      .on("PUT", "/api/productions/:id", {put_production, form_body}, as_it_is)
-      .on("POST", "/api/productions/:id/dates",
+      .on("PUT", "/api/productions/:id", takes(production_fields, date_fields),
+          {put_production, form_body}, as_it_is)
+      .on("POST", "/api/productions/:id/dates", takes(date_fields),
           {post_dates, form_body, allowed_to(Action::manage_show, own_production)}, as_it_is)
       .on("POST", "/api/productions/:id/publish", moving(Show::Stage::published), as_it_is)
       .on("POST", "/api/productions/:id/stop", moving(Show::Stage::stopped), as_it_is)

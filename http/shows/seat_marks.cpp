@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "http/core/error_codes.hpp"
+#include "http/core/field_types.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/problem.hpp"
 #include "http/front/json.hpp"
@@ -20,33 +21,48 @@ constexpr std::size_t marked_at_once_max = 2'000;
 
 enum class Marking { hold, release, kind };
 
-Validated<Show::MarkSeats> read_marking(Marking marking, const JsonValue& body,
-                                        const FoundShow& show) {
-  const auto refused = [](Phrase message, std::string field) {
-    return std::unexpected{
-        Complaints{complaint_of(code::invalid_seats, std::move(message), std::move(field))}};
-  };
-  const auto list = body.list_of("ticketIds");
-  if (list.empty() || list.size() > marked_at_once_max)
-    return refused(phrase("TicketIds must be a list of 1 to {0} seats", marked_at_once_max),
-                   "ticketIds");
-  Show::MarkSeats command{show.state->seller, {}, {}, {}};
-  for (const JsonValue& node : list) {
-    const auto ticket = TicketId::parse(node.text);
-    const auto seat = ticket ? place_of(show.id, *ticket) : std::nullopt;
-    if (!seat || *seat >= show.state->plan.places())
-      return refused(phrase("{0} is not a seat of this seating plan", quoted_cell(node.text)),
-                     std::format("ticketIds[{}]", command.seats.size()));
-    command.seats.push_back(*seat);
+struct Marks : Show::MarkSeats {
+  const FoundShow* show = nullptr;
+};
+
+void add_seats(Marks& marks, const std::vector<FormField>& items) {
+  for (const FormField& item : items) {
+    const auto ticket = TicketId::parse(item.text());
+    const auto seat = ticket ? place_of(marks.show->id, *ticket) : std::nullopt;
+    if (!seat || *seat >= marks.show->state->plan.places())
+      return item.report(
+          phrase("{0} is not a seat of this seating plan", quoted_cell(item.text())));
+    marks.seats.push_back(*seat);
   }
-  if (marking != Marking::kind) {
-    command.is_held = marking == Marking::hold;
-    return command;
-  }
-  if (!body.text_of("kind").empty()) command.kind = read_seat_kind(body.text_of("kind"));
-  if (!command.kind)
-    return refused(phrase("Kind must be ordinary, wheelchair, companion or unsold"), "kind");
-  return command;
+}
+
+const Form<Marks> seats_form{
+    code::invalid_seats,
+    {{"ticketIds",
+      {},
+      as::List{1, marked_at_once_max,
+               phrase("TicketIds must be a list of 1 to {0} seats", marked_at_once_max)},
+      add_seats}}};
+
+const Form<Marks> kind_form{
+    code::invalid_seats,
+    {seats_form,
+     {"kind",
+      [](const FormField& field, Marks& marks) {
+        if (!field.plain_text().empty()) marks.kind = read_seat_kind(field.text());
+        if (!marks.kind)
+          field.report(phrase("Kind must be ordinary, wheelchair, companion or unsold"));
+      }}},
+    Errors::first};
+
+const Form<Marks>& form_of(Marking marking) {
+  return marking == Marking::kind ? kind_form : seats_form;
+}
+
+Validated<Show::MarkSeats> read_marking(Marking marking, const Body& body, const FoundShow& show) {
+  Marks start{{show.state->seller, {}, {}, {}}, &show};
+  if (marking != Marking::kind) start.is_held = marking == Marking::hold;
+  return form_of(marking).read(body, std::move(start));
 }
 
 // A production has no orders of its own.
@@ -84,7 +100,7 @@ RouteTask<> refuse_taken(const PlanOwner& owner, Context& context, FoundShow sho
 // POST .../:id/holds, .../holds/release {ticketIds}, and .../seat-kinds {ticketIds, kind}
 //   ->  200 | 400 | 401 | 403 | 404 | 503
 Reply mark(PlanOwner owner, Marking marking, Context& context, const Request& request,
-           const JsonValue& body, FoundShow& show) {
+           const Body& body, FoundShow& show) {
   const auto command = co_await read_marking(marking, body, show);
   if (marking == Marking::hold || command.kind == SeatKind::unsold)
     co_await refuse_taken(owner, context, show, command.seats);
@@ -104,7 +120,7 @@ void add_seat_mark_routes(Routes& routes) {
     const Route read{std::bind_front(mark_routes::get_marks, *owner),
                      allowed_to(Action::hold_seats, owner->own)};
     const auto add = [&](const char* last, Marking marking, Action action) {
-      routes.on("POST", path + last,
+      routes.on("POST", path + last, takes(mark_routes::form_of(marking)),
                 {std::bind_front(mark_routes::mark, *owner, marking), form_body,
                  allowed_to(action, owner->own)},
                 replayed_by(read));

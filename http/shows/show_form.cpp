@@ -1,306 +1,247 @@
 #include "http/shows/show_form.hpp"
 
 #include <algorithm>
-#include <format>
 #include <utility>
 
 #include "actors/market/domain/shows/production.hpp"
 #include "actors/market/shows/local_time.hpp"
-#include "base/text.hpp"
 #include "http/core/error_codes.hpp"
-#include "http/shows/form_reader.hpp"
-#include "http/shows/imports/cells.hpp"
+#include "http/core/field_types.hpp"
 #include "http/shows/offer_form.hpp"
 
 namespace usher::http {
+namespace show_forms {
 namespace {
 
-// They differ in which times move with the start.
-enum class FormOf { show, date, copy, production };
+constexpr std::size_t name_length_max = 200, description_length_max = 5'000;  // characters
+constexpr std::uint64_t waiting_room_default = 500, resale_cap_percent_max = 1'000;
+constexpr std::uint64_t day_minutes = 1'440, offer_minutes_max = 7 * day_minutes;
+constexpr std::uint64_t relative_minutes_max = 30 * day_minutes;  // of a production's times
+constexpr std::uint64_t return_hours_max = 8'760;                 // a year
+constexpr DurationMs minute_ms = 60'000, hour_ms = 60 * minute_ms;
 
-class ShowFormReader : FormReader {
- public:
-  ShowFormReader(const JsonValue& body, const ValidationLimits& limits, FormOf kind, TimeMs now,
-                 std::string_view zone)
-      : FormReader(body, code::invalid_show),
-        limits_(limits),
-        kind_(kind),
-        now_(now),
-        zone_(zone) {}
+using Kind = ShowDraft::Kind;
+using Row = Form<ShowDraft>::Row;
+using Number = as::Whole::Value;
+using Time = std::optional<TimeMs>;
 
-  Validated<ShowForm> read(ShowForm form) && {
-    Show::Details& show = form.details;
-    const TimeMs old_start = show.starts_at;
-    read_line({"title", phrase("Title")}, limits_.title_length_max, show.title);
-    read_line({"venue", phrase("Venue")}, ShowForm::name_length_max, show.venue);
-    read_line({"organizer", phrase("Organizer")}, ShowForm::name_length_max, show.organizer, false);
-    read_address(show);
-    read_lines({"description", phrase("Description")}, ShowForm::description_length_max,
-               show.description);
-    kind_ == FormOf::production ? read_relative_times(show) : read_times(show);
-    read_sale_rules(show);
-    read_returns(show);
-    read_tax(show);
-    read_fee(show);
-    if (!show.grid && (show.tax || show.fee)) show.grid = price_grid(limits_);
-    read_questions(*this, show);
-    read_payment_rules(*this, limits_, show);
-    zone_ = show.time_zone;
-    if (kind_ != FormOf::production) move_windows(form.categories, show.starts_at - old_start);
-    if (body_.contains("categories") || body_.contains("extras")) read_offer(form.categories);
-    form.renames = std::move(renames_);
-    return finish(std::move(form));
-  }
+void read_zone(const FormField& field, ShowDraft& show) {
+  if (field.is_given()) show.time_zone = field.plain_text();
+  if (show.time_zone.empty()) show.time_zone = show.default_zone;
+  show.has_valid_zone = is_time_zone(show.time_zone);
+  if (!show.has_valid_zone)
+    field.refuse(phrase("must be an IANA name such as Europe/Berlin"));
+  else if (const std::string& old = show.before.time_zone;
+           show.kind == Kind::production && !old.empty() && show.time_zone != old)
+    field.refuse(phrase("cannot be changed for a whole production"));
+}
 
- private:
-  // Whether a time of the sale moves with the start. The dates of a production open together.
-  [[nodiscard]] bool follows(const std::optional<TimeMs>& time) const {
-    return kind_ == FormOf::copy || (kind_ == FormOf::show && time > now_);
-  }
+const Form<ShowDraft> heading_form{
+    std::nullopt,
+    {{"title", phrase("Title"),
+      [](const FormField& field, ShowDraft& show) {
+        as::Line{field.limits().title_length_max}.read(field, show.title);
+      }},
+     {"venue", phrase("Venue"), as::Line{name_length_max}, &ShowDraft::venue},
+     {"organizer", phrase("Organizer"), as::Line{name_length_max, as::optional},
+      &ShowDraft::organizer},
+     {"address", phrase("Address"), as::Line{name_length_max, as::optional},
+      [](ShowDraft& show, std::string address) {
+        show.address.reset();
+        if (!address.empty()) show.address = std::move(address);
+      }},
+     {"description", phrase("Description"), as::Lines{description_length_max, as::optional},
+      &ShowDraft::description},
+     {"timeZone", phrase("Time zone"), read_zone}}};
 
-  void move_windows(std::vector<Show::Category>& categories, DurationMs by_ms) const {
-    for (Show::Category& category : categories)
-      if (category.window)
-        for (auto* time : {&category.window->opens_at, &category.window->closes_at})
-          if (*time && follows(*time)) **time += by_ms;
-  }
+// ---- the times of one date
 
-  void read_offer(std::vector<Show::Category>& offer) {
-    const auto extras = read_extras(*this, zone_, limits_, offer, renames_);
-    std::erase_if(offer, [](const Show::Category& each) { return each.extra.has_value(); });
-    if (const auto list = body_.find("categories")) offer = categories(*list, offer);
-    offer.insert(offer.end(), extras.begin(), extras.end());
-  }
+// If the field is absent, the known time keeps its local reading.
+Time local_time(const FormField& field, const ShowDraft& show, Time known) {
+  if (field.is_given() ? field.is_blank() : !known) return std::nullopt;
+  const auto parsed = parse_local_time(
+      field.is_given() ? field.text() : local_time_text(*known, show.before.time_zone),
+      show.time_zone);
+  if (!parsed) field.refuse(parsed.error());
+  return parsed.value_or(0);
+}
 
-  void read_address(Show::Details& show) {
-    std::string address = show.address.value_or("");
-    read_line({"address", phrase("Address")}, ShowForm::name_length_max, address, false);
-    show.address.reset();
-    if (!address.empty()) show.address = address;
-  }
+// If the field is absent, the known time moves with the start.
+Time moving_time(const FormField& field, const ShowDraft& show, Time known) {
+  if (field.is_given()) return local_time(field, show, std::nullopt);
+  return known ? Time{*known + show.starts_at - show.before.starts_at} : std::nullopt;
+}
 
-  void read_returns(Show::Details& show) {
-    read_terms({"returnHoursBefore", phrase("The deadline for returns")},
-               {"returnFee", phrase("The return fee")}, show.returns);
-    read_terms({"exchangeHoursBefore", phrase("The deadline for exchanges")},
-               {"exchangeFee", phrase("The exchange fee")}, show.exchanges);
-  }
+void read_start(const FormField& field, ShowDraft& show) {
+  const bool is_known = !show.before.time_zone.empty() && show.kind != Kind::copy;
+  const Time start = local_time(field, show, is_known ? Time{show.starts_at} : std::nullopt);
+  if (!start) field.refuse(phrase("is required"));
+  show.starts_at = start.value_or(0);
+}
 
-  void read_terms(const Field& deadline, const Field& fee,
-                  std::optional<Show::ReturnTerms>& offered) {
-    constexpr DurationMs hour_ms = 3'600'000;
-    Show::ReturnTerms terms = offered.value_or(Show::ReturnTerms{});
-    bool is_allowed = offered.has_value();
-    if (const auto node = body_.find(deadline.name)) {
-      const auto hours = whole(*node, deadline, 0, ShowForm::return_hours_max);
-      is_allowed = !is_blank(*node);
-      terms.closes_before_ms = static_cast<DurationMs>(hours.value_or(0)) * hour_ms;
-    }
-    const Money former_fee = terms.fee;
-    read_amount(fee, limits_, terms.fee);
-    if (!is_allowed && terms.fee != Money{} && terms.fee != former_fee)
-      complain(deadline, phrase("is required"));
-    offered.reset();
-    if (is_allowed) offered = terms;
-  }
+// A client may send back the default end that it has read.
+void read_end(const FormField& field, ShowDraft& show) {
+  const Occasion old = show.before.occasion();
+  if (old.time_zone.empty() || old.ends_at ||
+      field.plain_text() != local_time_text(old.end(), old.time_zone))
+    show.ends_at = moving_time(field, show, old.ends_at);
+}
 
-  void read_tax(Show::Details& show) {
-    bool is_included = !show.tax || !show.tax->is_added;
-    read_flag({"taxIncluded", phrase("TaxIncluded")}, body_.find("taxIncluded"), is_included);
-    if (const auto node = body_.find("taxRate")) {
-      show.tax.reset();
-      if (const auto rate = tax_rate(*node, {"taxRate", phrase("The tax rate")}))
-        show.tax = SalesTax{*rate};
-    }
-    if (show.tax) show.tax->is_added = !is_included;
-  }
+const Form<ShowDraft> times_form{
+    std::nullopt,
+    {{"startsAt", phrase("The start"), read_start},
+     {"doorsAt", phrase("The door time"),
+      [](const FormField& field, ShowDraft& show) {
+        show.doors_at = moving_time(field, show, show.doors_at);
+      }},
+     {"endsAt", phrase("The end"), read_end},
+     {"saleOpensAt", phrase("The start of the sale"),
+      [](const FormField& field, ShowDraft& show) {
+        const auto read = show.follows(show.sale_opens_at) ? moving_time : local_time;
+        show.sale_opens_at = read(field, show, show.sale_opens_at);
+      }},
+     {"saleClosesAt", phrase("The end of the sale"), [](const FormField& field, ShowDraft& show) {
+        const bool moves = show.kind == Kind::date || show.follows(show.sale_closes_at);
+        show.sale_closes_at = (moves ? moving_time : local_time)(field, show, show.sale_closes_at);
+      }}}};
 
-  void read_fee(Show::Details& show) {
-    BookingFee fee = show.fee.value_or(BookingFee{});
-    bool is_included = !fee.is_added;
-    read_amount({"bookingFee", phrase("The booking fee")}, limits_, fee.amount);
-    read_flag({"feeIncluded", phrase("FeeIncluded")}, body_.find("feeIncluded"), is_included);
-    show.fee.reset();
-    if (fee.amount != Money{}) show.fee = BookingFee{fee.amount, !is_included};
-  }
+// ---- the times of a production
 
-  bool read_time_zone(Show::Details& show) {
-    if (body_.find("timeZone")) show.time_zone = body_.text_of("timeZone");
-    if (show.time_zone.empty()) show.time_zone = zone_;
-    if (is_time_zone(show.time_zone)) return true;
-    complain({"timeZone", phrase("Time zone")},
-             phrase("must be an IANA name such as Europe/Berlin"));
-    return false;
-  }
+Time from_start(Number minutes, int direction) {
+  if (!minutes) return std::nullopt;
+  return Production::model_start + direction * static_cast<DurationMs>(*minutes) * minute_ms;
+}
 
-  void read_relative_times(Show::Details& show) {
-    const std::string old_zone = show.time_zone;
-    if (!read_time_zone(show)) return;
-    if (!old_zone.empty() && show.time_zone != old_zone)
-      complain({"timeZone", phrase("Time zone")},
-               phrase("cannot be changed for a whole production"));
-    show.starts_at = Production::model_start;
-    const auto relative = [&](const Field& field, int direction, std::optional<TimeMs> known) {
-      const auto node = body_.find(field.name);
-      if (!node) return known;
-      const auto minutes =
-          whole(*node, field, direction > 0 ? 1 : 0, ShowForm::relative_minutes_max);
-      if (!minutes) return std::optional<TimeMs>{};
-      return std::optional{show.starts_at + direction * static_cast<DurationMs>(*minutes) * 60'000};
-    };
-    show.doors_at = relative({"doorsMinutesBefore", phrase("The door time")}, -1, show.doors_at);
-    show.ends_at = relative({"durationMinutes", phrase("The duration")}, 1, show.ends_at);
-    show.sale_closes_at = relative({"saleClosesMinutesBefore", phrase("The end of the sale")}, -1,
-                                   show.sale_closes_at);
-    for (const char* name : {"startsAt", "doorsAt", "endsAt", "saleClosesAt"})
-      if (body_.find(name))
-        complain({name, phrase("{0}", name)},
-                 phrase("belongs to one date. A production has dates, doorsMinutesBefore, "
-                        "durationMinutes and saleClosesMinutesBefore"));
-    const auto opens = body_.find("saleOpensAt");
-    if (opens) show.sale_opens_at.reset();
-    if (!opens || is_blank(*opens)) return;
-    const auto parsed = parse_local_time(opens->text, show.time_zone);
-    if (!parsed) return complain({"saleOpensAt", phrase("The start of the sale")}, parsed.error());
-    show.sale_opens_at = *parsed;
-  }
+const Form<ShowDraft> relative_times_form{
+    std::nullopt,
+    {[](const FormField&, ShowDraft& show) { show.starts_at = Production::model_start; },
+     {"doorsMinutesBefore", phrase("The door time"), as::Whole{0, relative_minutes_max},
+      [](ShowDraft& show, Number minutes) { show.doors_at = from_start(minutes, -1); }},
+     {"durationMinutes", phrase("The duration"), as::Whole{1, relative_minutes_max},
+      [](ShowDraft& show, Number minutes) { show.ends_at = from_start(minutes, 1); }},
+     {"saleClosesMinutesBefore", phrase("The end of the sale"), as::Whole{0, relative_minutes_max},
+      [](ShowDraft& show, Number minutes) { show.sale_closes_at = from_start(minutes, -1); }},
+     {"saleOpensAt", phrase("The start of the sale"), [](const FormField& field, ShowDraft& show) {
+        as::read_local_time(field, show.time_zone, show.sale_opens_at);
+      }}}};
 
-  void read_times(Show::Details& show) {
-    const std::string old_zone = show.time_zone;
-    if (!read_time_zone(show)) return;
-    const auto time = [&](const Field& field, std::optional<TimeMs> known,
-                          bool is_required) -> std::optional<TimeMs> {
-      const auto node = body_.find(field.name);
-      if (node ? is_blank(*node) : !known) {
-        if (is_required) complain(field, phrase("is required"));
-        return std::nullopt;
-      }
-      const auto parsed =
-          parse_local_time(node ? node->text : local_time_text(*known, old_zone), show.time_zone);
-      if (!parsed) complain(field, parsed.error());
-      return parsed.value_or(0);
-    };
-    const auto old_start = old_zone.empty() ? std::nullopt : std::optional{show.starts_at};
-    const Occasion old = show.occasion();
-    show.starts_at = time({"startsAt", phrase("The start")},
-                          kind_ == FormOf::copy ? std::nullopt : old_start, true)
-                         .value_or(0);
-    // Unless the edit names them, the doors and the end move with the start.
-    const auto moving = [&](const Field& field, std::optional<TimeMs> before) {
-      if (body_.find(field.name)) return time(field, std::nullopt, false);
-      return before ? std::optional{*before + show.starts_at - old.starts_at} : std::nullopt;
-    };
-    show.doors_at = moving({"doorsAt", phrase("The door time")}, old.doors_at);
-    // A client may send back the default end that it has read.
-    const bool keeps_default_end = old_start && !old.ends_at &&
-                                   body_.text_of("endsAt") == local_time_text(old.end(), old_zone);
-    if (!keeps_default_end) show.ends_at = moving({"endsAt", phrase("The end")}, old.ends_at);
-    const Field opens{"saleOpensAt", phrase("The start of the sale")};
-    const Field closes{"saleClosesAt", phrase("The end of the sale")};
-    show.sale_opens_at = follows(show.sale_opens_at) ? moving(opens, show.sale_opens_at)
-                                                     : time(opens, show.sale_opens_at, false);
-    show.sale_closes_at = kind_ == FormOf::date || follows(show.sale_closes_at)
-                              ? moving(closes, show.sale_closes_at)
-                              : time(closes, show.sale_closes_at, false);
-  }
+// ---- the terms of the sale
 
-  void read_sale_rules(Show::Details& show) {
-    bool needs_account = show.needs_account.has_value();
-    read_flag({"needsAccount", phrase("NeedsAccount")}, body_.find("needsAccount"), needs_account);
-    show.needs_account.reset();
-    if (needs_account) show.needs_account = true;
-    if (const auto node = body_.find("limitPerBuyer"))
-      show.limit_per_buyer =
-          whole(*node, {"limitPerBuyer", phrase("The limit per buyer")}, 1, Show::places_max)
-              .value_or(0);
-    if (const auto node = body_.find("waitingRoom")) {
-      if (node->is_boolean())
-        show.waiting_room = node->text == "true" ? ShowForm::waiting_room_default : 0;
-      else
-        show.waiting_room =
-            whole(*node, {"waitingRoom", phrase("The number of shoppers")}, 0, Show::places_max)
-                .value_or(0);
-    }
-    if (const auto node = body_.find("offerMinutes")) {
-      const auto minutes =
-          whole(*node, {"offerMinutes", phrase("The offer time")}, 1, ShowForm::offer_minutes_max);
-      show.offer_ms =
-          minutes ? static_cast<DurationMs>(*minutes) * 60'000 : Show::Details{}.offer_ms;
-    }
-    if (const auto node = body_.find("resaleCapPercent"))
-      show.resale_cap_percent = whole(*node, {"resaleCapPercent", phrase("The resale cap")}, 0,
-                                      ShowForm::resale_cap_percent_max);
-  }
+void read_waiting_room(const FormField& field, ShowDraft& show) {
+  Number shoppers = show.waiting_room;
+  if (field.is_boolean())
+    shoppers = field.text() == "true" ? waiting_room_default : 0;
+  else
+    as::Whole{0, Show::places_max}.read(field, shoppers);
+  show.waiting_room = shoppers.value_or(0);
+}
 
-  // A client that does not know of hidden categories must not reveal one.
-  Show::Category category(const JsonValue& node, std::size_t index,
-                          const std::vector<Show::Category>& before) {
-    const auto field = [index](const std::string& name) {
-      Phrase subject = phrase("The {0}", name);
-      if (name == "name") subject = phrase("The name");
-      if (name == "price") subject = phrase("The price");
-      if (name == "capacity") subject = phrase("The capacity");
+using Terms = decltype(&Show::Details::returns);
 
-      return Field{std::format("categories[{}].{}", index, name),
-                   phrase("{0} of category {1}", subject, index + 1)};
-    };
-    const auto name = read_label(node.text_of("name"));
-    if (!name || name->empty())
-      complain(field("name"), name ? phrase("is required") : name.error());
-    const auto price = read_show_price(node.text_of("price"), limits_);
-    if (!price) complain(field("price"), price.error());
-    const auto shares = read_label(node.text_of("sharesWith"));
-    if (!shares) complain(field("sharesWith"), shares.error());
-    const auto former = read_label(node.text_of("formerName"));
-    if (!former) complain(field("formerName"), former.error());
-    if (former && name && !former->empty()) renames_.push_back({*former, *name});
-    const auto capacity = node.find("capacity");
-    const std::string old_name = former.value_or("").empty() ? name.value_or("") : *former;
-    const auto old = Show::CategoryIndex{before}.find(old_name);
-    bool is_hidden = old && before[*old].is_hidden;
-    read_flag(field("hidden"), node.find("hidden"), is_hidden);
-    Show::Category read{
-        name.value_or(""), price.value_or(Money{}),
-        capacity ? whole(*capacity, field("capacity"), 0, Show::places_max) : std::nullopt,
-        shares.value_or(""), is_hidden ? std::optional{true} : std::nullopt};
-    if (old) read.window = before[*old].window;
-    if (old) read.entry = before[*old].entry;
-    FormReader rules = part(node, std::format("categories[{}]", index));
-    read_sale_window(rules, zone_, read);
-    read_entry_rule(rules, read);
-    return read;
-  }
+Row deadline_row(std::string_view name, Phrase label, Terms terms) {
+  return {name, std::move(label), as::Whole{0, return_hours_max},
+          [terms](const FormField& field, ShowDraft& show, Number hours) {
+            if (field.is_blank()) return (show.*terms).reset();
+            Show::ReturnTerms offered = (show.*terms).value_or(Show::ReturnTerms{});
+            offered.closes_before_ms = static_cast<DurationMs>(hours.value_or(0)) * hour_ms;
+            show.*terms = offered;
+          }};
+}
 
-  std::vector<Show::Category> categories(const JsonValue& list,
-                                         const std::vector<Show::Category>& before) {
-    std::vector<Show::Category> result;
-    const auto nodes = list.children();
-    if (!list.is_array() || nodes.size() > Show::categories_max)
-      complain({"categories", phrase("Categories")},
-               phrase("must be a list of at most {0}", Show::categories_max));
-    else
-      for (const JsonValue& node : nodes) result.push_back(category(node, result.size(), before));
-    return result;
-  }
+Row fee_row(std::string_view name, Phrase label, Terms terms, std::string_view deadline) {
+  return {
+      name, std::move(label), as::Amount{},
+      [terms, deadline](const FormField& field, ShowDraft& show, Money fee) {
+        if (auto& offered = show.*terms)
+          offered->fee = fee;
+        else if (fee != Money{} && fee != (show.before.*terms).value_or(Show::ReturnTerms{}).fee)
+          field.sibling(deadline).refuse(phrase("is required"));
+      }};
+}
 
-  const ValidationLimits& limits_;
-  const FormOf kind_;
-  const TimeMs now_;
-  std::vector<Show::Rename> renames_;
-  std::string zone_;
+struct Charges {
+  bool includes_tax = true;
+  Number tax_rate;
+  Money fee;
+  bool includes_fee = true;
 };
 
-Validated<ShowForm> read_form(const JsonValue& body, const Show::State* current,
-                              const ValidationLimits& limits, FormOf kind, TimeMs now = 0,
-                              std::string_view zone = {}) {
-  return ShowFormReader{body, limits, kind, now, zone}.read(
-      current ? ShowForm{current->details, current->categories} : ShowForm{});
+const Form<Charges> charges_form{
+    std::nullopt,
+    {{"taxIncluded", phrase("TaxIncluded"), as::Flag{}, &Charges::includes_tax},
+     {"taxRate", phrase("The tax rate"), as::TaxRate{}, &Charges::tax_rate},
+     {"bookingFee", phrase("The booking fee"), as::Amount{}, &Charges::fee},
+     {"feeIncluded", phrase("FeeIncluded"), as::Flag{}, &Charges::includes_fee}}};
+
+void read_charges(const FormField& form, ShowDraft& show) {
+  const BookingFee fee = show.fee.value_or(BookingFee{});
+  Charges charges{!show.tax || !show.tax->is_added,
+                  show.tax ? Number{show.tax->rate} : std::nullopt, fee.amount, !fee.is_added};
+  charges_form.read(form, charges);
+  show.tax.reset();
+  if (charges.tax_rate) show.tax = SalesTax{*charges.tax_rate, !charges.includes_tax};
+  show.fee.reset();
+  if (charges.fee != Money{}) show.fee = BookingFee{charges.fee, !charges.includes_fee};
+  if (!show.grid && (show.tax || show.fee)) show.grid = price_grid(form.limits());
 }
+
+const Form<ShowDraft> terms_form{
+    std::nullopt,
+    {{"needsAccount", phrase("NeedsAccount"), as::Flag{},
+      [](ShowDraft& show, bool is_needed) {
+        show.needs_account = is_needed ? std::optional{true} : std::nullopt;
+      }},
+     {"limitPerBuyer", phrase("The limit per buyer"), as::Whole{1, Show::places_max},
+      [](ShowDraft& show, Number limit) { show.limit_per_buyer = limit.value_or(0); }},
+     {"waitingRoom", phrase("The number of shoppers"), read_waiting_room},
+     {"offerMinutes", phrase("The offer time"), as::Whole{1, offer_minutes_max},
+      [](ShowDraft& show, Number minutes) {
+        show.offer_ms =
+            minutes ? static_cast<DurationMs>(*minutes) * minute_ms : Show::Details{}.offer_ms;
+      }},
+     {"resaleCapPercent", phrase("The resale cap"), as::Whole{0, resale_cap_percent_max},
+      &ShowDraft::resale_cap_percent},
+     deadline_row("returnHoursBefore", phrase("The deadline for returns"), &ShowDraft::returns),
+     fee_row("returnFee", phrase("The return fee"), &ShowDraft::returns, "returnHoursBefore"),
+     deadline_row("exchangeHoursBefore", phrase("The deadline for exchanges"),
+                  &ShowDraft::exchanges),
+     fee_row("exchangeFee", phrase("The exchange fee"), &ShowDraft::exchanges,
+             "exchangeHoursBefore"),
+     {charges_form, read_charges}}};
+
+Form<ShowDraft> form_with(const Form<ShowDraft>& times) {
+  return {code::invalid_show,
+          {heading_form, Row{times}.when([](const ShowDraft& show) { return show.has_valid_zone; }),
+           terms_form, offer_form}};
+}
+
+const Form<ShowDraft> show_form = form_with(times_form);
+const Form<ShowDraft> production_form = form_with(relative_times_form);
+
+Validated<ShowForm> read_draft(const Body& body, const Show::State* current, Kind kind,
+                               TimeMs now = 0, std::string_view zone = {}) {
+  const Show::Details before = current ? current->details : Show::Details{};
+  ShowDraft start{before, kind, now, std::string{zone}, before, {}};
+  if (current) start.offer = current->categories;
+  const Form<ShowDraft>& form = kind == Kind::production ? production_form : show_form;
+  return form.read(body, std::move(start)).transform([](ShowDraft draft) {
+    return ShowForm{static_cast<Show::Details&&>(draft), std::move(draft.offer),
+                    std::move(draft.renames)};
+  });
+}
+
+// ---- the dates of a production
+
+struct Dates {
+  const Show::Details* model = nullptr;
+  TimeMs now = 0;
+  std::vector<TimeMs> starts = {};
+};
 
 // The error continues a sentence that begins with the date's number.
 std::expected<TimeMs, Phrase> read_date(const JsonValue& node, const Show::Details& model,
                                         TimeMs now) {
-  auto start = parse_local_time(node.text, model.time_zone);
+  auto start = parse_local_time(node.text(), model.time_zone);
   if (!start) return start;
   const TimeMs closes_at = model.moved_to(*start).sale_closes_at.value_or(*start);
   if (*start >= Production::model_start) return std::unexpected<Phrase>{phrase("is too far ahead")};
@@ -311,7 +252,32 @@ std::expected<TimeMs, Phrase> read_date(const JsonValue& node, const Show::Detai
   return start;
 }
 
+void add_dates(Dates& dates, const std::vector<FormField>& items) {
+  for (const FormField& item : items) {
+    auto start = read_date(item, *dates.model, dates.now);
+    if (start && std::ranges::contains(dates.starts, *start))
+      start = std::unexpected<Phrase>{phrase("appears twice")};
+    if (start)
+      dates.starts.push_back(*start);
+    else
+      item.report(phrase("Date {0} {1}", item.index() + 1, start.error()));
+  }
+}
+
+const Form<Dates> dates_form{
+    code::invalid_show,
+    {{"dates",
+      {},
+      as::List{1, Production::dates_max,
+               phrase("Dates must be a list of 1 to {0} start times", Production::dates_max)},
+      add_dates}}};
+
 }  // namespace
+}  // namespace show_forms
+
+const AnyForm& show_fields = show_forms::show_form;
+const AnyForm& production_fields = show_forms::production_form;
+const AnyForm& date_fields = show_forms::dates_form;
 
 PriceGrid price_grid(const ValidationLimits& limits) {
   return {limits.price_minor_step, {limits.price_minor_min}, {limits.price_minor_max}};
@@ -323,28 +289,25 @@ Show::Edit ShowForm::edit_by(const UserId& seller) const {
   return edit;
 }
 
-Validated<ShowForm> read_show_form(const JsonValue& body, const Show::State* current,
-                                   const ValidationLimits& limits, TimeMs now,
+Validated<ShowForm> read_show_form(const Body& body, const Show::State* current, TimeMs now,
                                    std::string_view zone) {
-  const FormOf kind = current && current->origin ? FormOf::date : FormOf::show;
-  return read_form(body, current, limits, kind, now, zone);
+  const auto kind = current && current->origin ? ShowDraft::Kind::date : ShowDraft::Kind::show;
+  return show_forms::read_draft(body, current, kind, now, zone);
 }
 
-Validated<ShowForm> read_copy_form(const JsonValue& body, const Show::State& source,
-                                   const ValidationLimits& limits) {
-  auto form = read_form(body, &source, limits, FormOf::copy);
+Validated<ShowForm> read_copy_form(const Body& body, const Show::State& source) {
+  auto form = show_forms::read_draft(body, &source, ShowDraft::Kind::copy);
   if (!form || std::ranges::is_permutation(form->categories, source.categories)) return form;
   return std::unexpected{Complaints{
       complaint_of(code::invalid_show, phrase("A copy has the same categories. Edit it afterwards"),
                    "categories")}};
 }
 
-Validated<ShowForm> read_production_form(const JsonValue& body, const Show::State* model,
-                                         const ValidationLimits& limits, TimeMs now,
+Validated<ShowForm> read_production_form(const Body& body, const Show::State* model, TimeMs now,
                                          std::string_view zone) {
-  auto form = read_form(body, model, limits, FormOf::production, 0, zone);
+  auto form = show_forms::read_draft(body, model, ShowDraft::Kind::production, 0, zone);
   // A production that is sent back as it was read lists its dates as objects.
-  if (form && model && !std::ranges::all_of(body.list_of("dates"), &JsonValue::is_object))
+  if (form && model && !std::ranges::all_of(body["dates"].items(), &JsonValue::is_object))
     return std::unexpected{Complaints{complaint_of(
         code::invalid_show,
         phrase("An edit cannot change the dates. Add dates, or edit the show of one date"),
@@ -356,28 +319,11 @@ Validated<ShowForm> read_production_form(const JsonValue& body, const Show::Stat
   return form;
 }
 
-Validated<std::vector<TimeMs>> read_dates(const JsonValue& body, const Show::Details& model,
+Validated<std::vector<TimeMs>> read_dates(const Body& body, const Show::Details& model,
                                           TimeMs now) {
-  const auto list = body.list_of("dates");
-  if (list.empty() || list.size() > Production::dates_max)
-    return std::unexpected{Complaints{complaint_of(
-        code::invalid_show,
-        phrase("Dates must be a list of 1 to {0} start times", Production::dates_max), "dates")}};
-  std::vector<TimeMs> dates;
-  Complaints complaints;
-  for (std::size_t i = 0; i < list.size(); ++i) {
-    auto start = read_date(list[i], model, now);
-    if (start && std::ranges::contains(dates, *start))
-      start = std::unexpected<Phrase>{phrase("appears twice")};
-    if (start)
-      dates.push_back(*start);
-    else
-      complaints.push_back(complaint_of(code::invalid_show,
-                                        phrase("Date {0} {1}", i + 1, start.error()),
-                                        std::format("dates[{}]", i)));
-  }
-  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
-  return dates;
+  return show_forms::dates_form.read(body, {&model, now}).transform([](show_forms::Dates dates) {
+    return std::move(dates.starts);
+  });
 }
 
 }  // namespace usher::http

@@ -4,6 +4,7 @@
 #include "actors/market/shows/show_control.hpp"
 #include "actors/market/tickets/hidden_listings.hpp"
 #include "http/accounts/access.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/downloads.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/idempotency.hpp"
@@ -40,10 +41,9 @@ Reply respond_with_new(Context& context, const Request& request, ShowId id,
   co_return response;
 }
 
-Reply post_show(Context& context, const Request& request, const JsonValue& body,
-                const UserId& seller) {
+Reply post_show(Context& context, const Request& request, const Body& body, const UserId& seller) {
   const std::string zone = co_await time_zone_of_form(context, body, seller);
-  const auto form = co_await read_show_form(body, nullptr, context.options.validation, 0, zone);
+  const auto form = co_await read_show_form(body, nullptr, 0, zone);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
 
   Show::Command create = Show::Create{seller, form.details, form.categories};
@@ -61,12 +61,12 @@ Reply post_show(Context& context, const Request& request, const JsonValue& body,
 }
 
 // POST /api/shows/:id/copy {startsAt, ...}  ->  201 | 400 | 401 | 403 | 404 | 409 | 503
-Reply post_copy(Context& context, const Request& request, const JsonValue& body,
+Reply post_copy(Context& context, const Request& request, const Body& body,
                 const FoundShow& source) {
   const Show::State& state = *source.state;
   if (state.is_taken_down)
     co_return error_response(400, code::invalid_show, phrase("A removed show cannot be copied"));
-  const auto form = co_await read_copy_form(body, state, context.options.validation);
+  const auto form = co_await read_copy_form(body, state);
   co_await refuse_tax_without_invoices(context, state.seller, form.details);
   const auto claimed = co_await attempt_of(context, request);
   const ShowId id = aligned_show_id(claimed.id);
@@ -78,12 +78,11 @@ Reply post_copy(Context& context, const Request& request, const JsonValue& body,
 }
 
 // The body is merged into the version that was read, so only that version may be replaced.
-Reply put_show(Context& context, const Request& request, const JsonValue& body) {
+Reply put_show(Context& context, const Request& request, const Body& body) {
   for (int tries = 1;; ++tries) {
     const auto show = co_await own_show(context, request, Action::manage_show);
     const Show::State& state = *show.state;
-    const auto form =
-        co_await read_show_form(body, &state, context.options.validation, context.market.now());
+    const auto form = co_await read_show_form(body, &state, context.market.now());
     co_await required_version(request, state);
     co_await refuse_organizer(context, show, form.details.organizer);
     co_await refuse_tax_without_invoices(context, state.seller, form.details);
@@ -159,18 +158,20 @@ void add_show_routes(Routes& routes) {
   const Repeats as_it_is = replayed_by(get_show);
   const auto moving = [](Show::Stage stage) { return std::bind_front(move_show, stage); };
   routes
-      .on("POST", "/api/shows", {post_show, form_body, allowed_to(Action::manage_show, seller_for)},
-          claims_key)
-      .on("POST", "/api/shows/:id/copy", post_copy_route, replayed_by(post_copy_route))
+      .on("POST", "/api/shows", takes(show_fields),
+          {post_show, form_body, allowed_to(Action::manage_show, seller_for)}, claims_key)
+      .on("POST", "/api/shows/:id/copy", takes(show_fields), post_copy_route,
+          replayed_by(post_copy_route))
       .on("GET", "/api/shows/:id", get_show)
-      .on("PUT", "/api/shows/:id", {put_show, form_body}, Conditions::judged, as_it_is)
+      .on("PUT", "/api/shows/:id", takes(show_fields), {put_show, form_body}, Conditions::judged,
+          as_it_is)
       .on("POST", "/api/shows/:id/publish", moving(Show::Stage::published), Conditions::judged,
           as_it_is)
       .on("POST", "/api/shows/:id/stop", moving(Show::Stage::stopped), Conditions::judged, as_it_is)
-      .on("POST", "/api/shows/:id/cancel", moving(Show::Stage::cancelled), Conditions::judged,
-          as_it_is)
-      .on("DELETE", "/api/admin/shows/:id", {delete_show, operator_only, path_id<ShowId>},
-          Conditions::judged)
+      .on("POST", "/api/shows/:id/cancel", takes(reason_form), moving(Show::Stage::cancelled),
+          Conditions::judged, as_it_is)
+      .on("DELETE", "/api/admin/shows/:id", takes(reason_form),
+          {delete_show, operator_only, path_id<ShowId>}, Conditions::judged)
       .on("GET", "/api/shows/:id/calendar.ics", {get_show_calendar, visible_show});
   add_show_list_routes(routes);
   add_show_seat_routes(routes);

@@ -1,10 +1,10 @@
 // The signed-in user's place on a show's waiting list: /api/shows/:id/waiting-list.
 #include "actors/market/shows/allocation/allocation_service.hpp"
+#include "http/core/form.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/sessions.hpp"
 #include "http/core/standing.hpp"
 #include "http/front/json.hpp"
-#include "http/front/json_body.hpp"
 #include "http/sales/order_request.hpp"
 #include "http/sales/payment_access.hpp"
 #include "http/shows/show_access.hpp"
@@ -43,8 +43,8 @@ Reply get_waiting_place(Context& context, const Request&, const Session& session
 
 // POST {category?, quantity?}  ->  201 | 400 | 401 | 404 | 503
 Reply post_waiting_place(Context& context, const Request& request, const Session& session,
-                         const FoundShow& show, const JsonValue& body) {
-  const auto wish = co_await read_wish(body);
+                         const FoundShow& show, const Body& body) {
+  const auto wish = co_await wish_form.read(body);
   const auto standing = co_await standing_of(context, request, session.user);
   const WantedPlace wanted{show.id,       wish.category,
                            wish.quantity, queue_token(request, show.id),
@@ -67,8 +67,8 @@ void add_waiting_list_routes(Routes& routes) {
   constexpr std::string_view path = "/api/shows/:id/waiting-list";
   const Route read{get_waiting_place, signed_in, visible_show};
   routes.on("GET", path, read)
-      .on("POST", path, {post_waiting_place, signed_in, visible_show, strict_body},
-          replayed_by(read))
+      .on("POST", path, takes(wish_form),
+          {post_waiting_place, signed_in, visible_show, strict_body}, replayed_by(read))
       .on("DELETE", path, {delete_waiting_place, signed_in, visible_show});
 }
 

@@ -1,4 +1,4 @@
-// Where a request carries its place in a show's waiting room.
+// The routes of a show's waiting room.
 #include <format>
 #include <utility>
 

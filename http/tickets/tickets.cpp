@@ -13,6 +13,7 @@
 #include "http/core/conditional.hpp"
 #include "http/core/context.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/form.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/json_views.hpp"
@@ -23,8 +24,8 @@
 #include "http/core/validation.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
-#include "http/front/json_body.hpp"
 #include "http/sales/payment_access.hpp"
+#include "http/tickets/ticket_forms.hpp"
 #include "http/tickets/ticket_reader.hpp"
 
 namespace usher::http {
@@ -172,9 +173,9 @@ Reply get_ticket_history(Context& context, const Request& request, const TicketI
 }
 
 // POST /api/tickets {title, price}  ->  201 | 400 | 401 | 422 | 503
-Reply post_ticket(Context& context, const Request& request, const JsonValue& body,
+Reply post_ticket(Context& context, const Request& request, const Body& body,
                   const UserId& seller) {
-  const auto offered = co_await validate_offer(body, context.options.validation, OfferRule::create);
+  const auto offered = co_await new_ticket_form.read(body);
   if (context.options.sellers_need_approval)
     co_await require_approval(context.call_by(seller), seller, "");
   if (context.options.connect) co_await refuse_unready_seller(context, seller);
@@ -259,9 +260,8 @@ RouteTask<Answered<Seen<Ticket>>> edit_once(Context& context, const Request& req
 }
 
 // PUT /api/tickets/:id {title, price}  ->  200 | 400 | 401 | 404 | 412 | 422 | 503
-Reply put_ticket(Context& context, const Request& request, const JsonValue& body,
-                 const UserId& seller) {
-  const auto offer = co_await validate_offer(body, context.options.validation, OfferRule::update);
+Reply put_ticket(Context& context, const Request& request, const Body& body, const UserId& seller) {
+  const auto offer = co_await edited_ticket_form.read(body);
   const auto conditions = co_await write_conditions(context, request);
   auto key = co_await key_where(context.options.keys_on_every_write, request,
                                 context.options.idempotency_key_length_max);
@@ -311,13 +311,13 @@ Reply delete_ticket(Context& context, const Request&, const UserId& seller,
 
 void add_ticket_routes(Routes& routes) {
   routes.on("GET", "/api/tickets", {std::bind_front(list_tickets, FirstPages{}), PartialAllowed{}})
-      .on("POST", "/api/tickets",
+      .on("POST", "/api/tickets", takes(new_ticket_form),
           {post_ticket, json_body, allowed_to(Action::manage_listing, seller_for)}, claims_key)
       .on("GET", "/api/tickets/mine",
           {list_my_tickets, allowed_to(Action::view_draft, seller_for),
            Paged{.may_be_partial = true}})
       .on("GET", "/api/tickets/:id", {get_ticket, path_id<TicketId>})
-      .on("PUT", "/api/tickets/:id",
+      .on("PUT", "/api/tickets/:id", takes(edited_ticket_form),
           {put_ticket, json_body, allowed_to(Action::manage_listing, seller_for)},
           Conditions::judged, claims_key)
       .on("DELETE", "/api/tickets/:id",

@@ -8,6 +8,7 @@
 #include "actors/market/domain/venues/venue.hpp"
 #include "base/text.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/field_types.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/text.hpp"
@@ -43,27 +44,21 @@ std::optional<std::string> origin_of_site(std::string_view address) {
   return (is_plain ? "http://" : "https://") + host + port;
 }
 
-Validated<std::vector<std::string>> read_sites(const JsonValue& body) {
-  const auto list = body.find("origins");
-  const auto given = body.list_of("origins");
-  if (!list || !list->is_array() || given.size() > Venue::sites_max)
-    return std::unexpected{Complaints{complaint_of(
-        code::invalid_site, phrase("Origins must be a list of at most {0} sites", Venue::sites_max),
-        "origins")}};
-  std::vector<std::string> sites;
-  Complaints complaints;
-  for (std::size_t i = 0; i < given.size(); ++i) {
-    const auto origin = given[i].is_string() ? origin_of_site(given[i].text) : std::nullopt;
-    if (!origin)
-      complaints.push_back(complaint_of(
-          code::invalid_site,
-          phrase("Site {0} must be an address such as https://www.theatre.example", i + 1),
-          std::format("origins[{}]", i)));
-    else if (!std::ranges::contains(sites, *origin))
-      sites.push_back(*origin);
-  }
-  if (!complaints.empty()) return std::unexpected{std::move(complaints)};
-  return sites;
-}
+const Form<std::vector<std::string>> sites_form{
+    code::invalid_site,
+    {{"origins",
+      {},
+      as::List{0, Venue::sites_max,
+               phrase("Origins must be a list of at most {0} sites", Venue::sites_max)},
+      [](std::vector<std::string>& sites, const std::vector<FormField>& items) {
+        for (const FormField& item : items) {
+          const auto origin = item.is_string() ? origin_of_site(item.text()) : std::nullopt;
+          if (!origin)
+            item.report(phrase("Site {0} must be an address such as https://www.theatre.example",
+                               item.index() + 1));
+          else if (!std::ranges::contains(sites, *origin))
+            sites.push_back(*origin);
+        }
+      }}}};
 
 }  // namespace usher::http

@@ -6,15 +6,14 @@
 #include <string_view>
 #include <vector>
 
-#include "http/core/validation.hpp"
-#include "http/front/json_value.hpp"
+#include "http/core/form.hpp"
 
 namespace usher::http {
 
 // "Theatre.example/tickets" gives "https://theatre.example". The result is safe in a header.
 [[nodiscard]] std::optional<std::string> origin_of_site(std::string_view address);
 
-// The body's `origins`, without repeats.
-[[nodiscard]] Validated<std::vector<std::string>> read_sites(const JsonValue& body);
+// {origins}, without repeats
+extern const Form<std::vector<std::string>> sites_form;
 
 }  // namespace usher::http

@@ -129,9 +129,8 @@ Reply get_sites(Context& context, const Request&, const UserId& seller) {
 }
 
 // PUT /api/seller/sites {origins}  ->  200 | 400 | 401 | 403 | 429 | 503
-Reply put_sites(Context& context, const Request& request, const JsonValue& body,
-                const UserId& seller) {
-  auto sites = co_await read_sites(body);
+Reply put_sites(Context& context, const Request& request, const Body& body, const UserId& seller) {
+  auto sites = co_await sites_form.read(body);
   co_await charge_storage(context, request, seller, 1, request.body.size());
   const Venue::Command set = Venue::SetSites{std::move(sites)};
   co_return co_await sites_after(change_venue(context.call_by({}), seller, set));
@@ -149,7 +148,8 @@ void add_venue_routes(Routes& routes) {
       .upload("/api/halls/:id", {put_hall, editor, path_id<HallId>}, replayed_by(hall))
       .on("DELETE", "/api/halls/:id", {delete_hall, editor, path_id<HallId>})
       .on("GET", "/api/seller/sites", sites)
-      .on("PUT", "/api/seller/sites", {put_sites, form_body, editor}, replayed_by(sites));
+      .on("PUT", "/api/seller/sites", takes(sites_form), {put_sites, form_body, editor},
+          replayed_by(sites));
 }
 
 }  // namespace usher::http

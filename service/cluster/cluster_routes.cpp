@@ -55,19 +55,22 @@ std::optional<ShardNumber> shard_in(const Request& request, const ShardMap& shar
   return shard && *shard < shards.count() ? shard : std::nullopt;
 }
 
-std::expected<NodeNumber, Response> read_node(const Request& request) {
-  const auto body = http::parse_body(request, {});
+// Each of these bodies has one field.
+std::expected<std::string, Response> only_field(const Request& request) {
+  const http::FieldShape& shape = cluster_bodies().at(request.pattern);
+  const auto body = http::parse_body(request, shape);
   if (!body) return std::unexpected(http::problem(body.error()));
-  const auto node = number_of<NodeNumber>(body->text("node").value_or(""));
+  return (*body)[shape.fields.front().name].as_text().value_or("");
+}
+
+std::expected<NodeNumber, Response> read_node(const std::string& text) {
+  const auto node = number_of<NodeNumber>(text);
   if (node && *node > 0 && *node <= nodes_max) return *node;
   return std::unexpected(
       http::problem({http::must_be_between(http::code::bad_request, "node", 1, nodes_max, "")}));
 }
 
-std::expected<NodeChange, Response> read_replicas(const Request& request) {
-  const auto body = http::parse_body(request, {});
-  if (!body) return std::unexpected(http::problem(body.error()));
-  const std::string text{body->text("replicas").value_or("")};
+std::expected<NodeChange, Response> read_replicas(const std::string& text) {
   if (text != "3" && text != "5" && text != "all")
     return std::unexpected(http::error_response(400, "replicas must be 3, 5 or \"all\""));
   return NodeChange{.what = What::replicate,
@@ -77,7 +80,7 @@ std::expected<NodeChange, Response> read_replicas(const Request& request) {
 std::expected<NodeChange, Response> read_change(const Request& request, What what,
                                                 const ShardMap& shards,
                                                 const ClusterRouteOptions& options) {
-  if (what == What::replicate) return read_replicas(request);
+  if (what == What::replicate) return only_field(request).and_then(read_replicas);
   NodeChange change{what, number_in<NodeNumber>(request, "node")};
   if (what == What::add)
     return http::read_text(request, "address", 1, address_characters_max)
@@ -95,7 +98,7 @@ std::expected<NodeChange, Response> read_change(const Request& request, What wha
   }
   change.shard = *shard;
   if (what == What::unmove) return change;
-  return read_node(request).transform([&](NodeNumber node) {
+  return only_field(request).and_then(read_node).transform([&](NodeNumber node) {
     change.node = node;
     return change;
   });
@@ -138,8 +141,8 @@ http::Reply change_nodes(ClusterPart& part, const Runtime& runtime,
 // it runs on `worker`.
 http::Reply force(ClusterPart& part, const Runtime& runtime, asio::thread_pool& worker,
                   const Request& request) {
-  const auto body = co_await http::parse_body(request, {});
-  const bool accepts_loss = body.text("acceptLoss") == "true";
+  const auto given = co_await only_field(request);
+  const bool accepts_loss = given == "true";
   auto start = [&part, &runtime, &worker, accepts_loss](Callback<std::string> done) {
     asio::post(worker, [&part, &runtime, accepts_loss, done = std::move(done)] {
       done(part.force(runtime, accepts_loss).transform_error([](std::string why) {
@@ -244,6 +247,19 @@ http::Reply if_operator(const std::string& token, const Request& request,
 }
 
 }  // namespace
+
+const std::map<std::string_view, http::FieldShape>& cluster_bodies() {
+  using enum http::FieldShape::Type;
+  const auto with = [](http::FieldShape field) {
+    return http::FieldShape{.type = object, .fields = {std::move(field)}};
+  };
+  static const std::map<std::string_view, http::FieldShape> bodies{
+      {"/api/admin/cluster/nodes", with({"address", text, 1, address_characters_max})},
+      {"/api/admin/cluster/shards/:shard/move", with({"node", number, 1, nodes_max})},
+      {"/api/admin/cluster/replicas", with({"replicas"})},
+      {"/api/admin/cluster/force", with({"acceptLoss", flag})}};
+  return bodies;
+}
 
 std::vector<ClusterRoute> cluster_routes(ClusterPart& part, const Runtime& runtime,
                                          const ClusterRouteOptions& options) {

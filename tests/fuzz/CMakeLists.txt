@@ -47,9 +47,10 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
                  message next_link public_event rate_limit text bearer client_address parser router
                  stream_answer)
   fuzzed_sources(service feed_cursor refusals)
-  fuzzed_sources(http auth common_passwords cross_origin email idempotency office_forms order_request
-                 origin reason refund_request form_reader offer_form show_form subscription_forms
-                 validation)
+  fuzzed_sources(http auth common_passwords cross_origin email field_types form idempotency order_request
+                 origin offer_form show_form)
+  fuzzed_sources(http account_forms audience_forms code_forms common_forms invoice_forms payment_forms
+                 shop_forms subscription_forms ticket_forms)
   fuzzed_sources(http/shows/imports *)
   fuzzed_sources(http admission_view conditional description_html json_views listing page_parts
                  problem sale_view)

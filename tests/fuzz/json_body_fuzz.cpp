@@ -2,12 +2,15 @@
 #include <cstdint>
 #include <cstdlib>
 
+#include "http/accounts/account_forms.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/validation.hpp"
 #include "http/front/text.hpp"
 #include "http/sales/order_request.hpp"
-#include "http/sales/refund_request.hpp"
+#include "http/sales/payment_forms.hpp"
+#include "http/tickets/ticket_forms.hpp"
 #include "tests/fuzz/target.hpp"
+#include "tests/support/forms.hpp"
 
 namespace json_body_fuzz {
 
@@ -29,10 +32,10 @@ void demand_complaints(const Validated<T>& result) {
            (!complaint.field.empty() || complaint.code == code::invalid_credentials));
 }
 
-void check_credentials(const JsonValue& body, const ValidationLimits& limits) {
-  const auto credentials = validate_sign_up(body, limits);
+void check_credentials(const Body& body, const ValidationLimits& limits) {
+  const auto credentials = sign_up_form.read(body);
   demand_complaints(credentials);
-  demand_complaints(validate_sign_in(body));
+  demand_complaints(sign_in_form.read(body));
   if (!credentials) return;
   const auto length = count_code_points(credentials->password);
   demand(length >= limits.password_length_min && length <= limits.password_length_max);
@@ -41,8 +44,8 @@ void check_credentials(const JsonValue& body, const ValidationLimits& limits) {
   demand(account_name(credentials->account.text) == credentials->account);
 }
 
-void check_offer(const JsonValue& body, const ValidationLimits& limits) {
-  const auto offer = validate_offer(body, limits, OfferRule::create);
+void check_offer(const Body& body, const ValidationLimits& limits) {
+  const auto offer = new_ticket_form.read(body);
   demand_complaints(offer);
   if (!offer) return;
   demand(!offer->title.empty() && is_utf8(offer->title));
@@ -54,31 +57,31 @@ void check_offer(const JsonValue& body, const ValidationLimits& limits) {
 }  // namespace
 
 int test_one_input(const std::uint8_t* data, std::size_t size) {
-  Request request;
-  request.headers.add("Content-Type", "application/json");
-  request.body.assign(reinterpret_cast<const char*>(data), size);
-  const auto body = read_json(request, {.depth_max = 8});
-  if (!body) {
-    demand(body.error().status == 400 && !body.error().complaint.message.empty());
-    return 0;
-  }
-  demand(is_utf8(request.body));
+  const std::string_view text{reinterpret_cast<const char*>(data), size};
   const ValidationLimits limits{
       .title_length_max = 10, .price_minor_max = 1'000'000, .explains_price_notation = true};
-  const JsonBody top_level = parse_body(request, {}).value();
-  for (const auto& [name, field] : top_level.fields)
-    demand(is_utf8(field.as_text().value_or("")) && field.as_text() == body->as_text(name));
-  check_credentials(*body, limits);
-  check_offer(*body, limits);
-  demand_complaints(validate_order(*body));
-  demand_complaints(validate_payment(*body, limits));
-  const auto order = read_order_request(*body);
+  static const FieldShape shape =
+      takes(sign_up_form, new_ticket_form, single_ticket_form, payment_form, order_form, wish_form);
+  const test::SentBody sent{text, shape, limits, {.depth_max = 8}};
+  if (const auto& parsed = sent.document(); !parsed) {
+    demand(parsed.error().status == 400 && !parsed.error().complaint.message.empty());
+    return 0;
+  }
+  demand(is_utf8(text));
+  const Body body = sent.body();
+  for (const std::string_view name : body.names())
+    demand(shape.find(name) && is_utf8(body[name].as_text().value_or("")));
+  check_credentials(body, limits);
+  check_offer(body, limits);
+  demand_complaints(single_ticket_form.read(body));
+  demand_complaints(payment_form.read(body));
+  const auto order = order_form.read(body);
   demand(!order || (!order->items.empty() && order->items.size() <= Order::tickets_max));
-  const auto wish = read_wish(*body);
+  const auto wish = wish_form.read(body);
   demand(!wish || wish->quantity <= Order::tickets_max);
-  const auto refund = read_refund_request(*body);
+  const auto refund = test::read_form(refund_form, text);
   demand(refund ? refund->tickets.size() <= refund_tickets_max
-                : refund.error().code == code::invalid_refund);
+                : refund.error().front().code == code::invalid_refund);
   return 0;
 }
 

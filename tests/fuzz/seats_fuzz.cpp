@@ -15,6 +15,7 @@
 #include "http/shows/show_form.hpp"
 #include "http/venues/sites.hpp"
 #include "tests/fuzz/target.hpp"
+#include "tests/support/forms.hpp"
 
 namespace seats_fuzz {
 
@@ -27,14 +28,13 @@ void demand(bool condition) {
 }
 
 void check_import(const http::SeatImport& seats) {
-  if (!seats)
-    return demand(!seats.error().english().empty() && http::is_utf8(seats.error().english()));
+  if (!seats) return demand(!seats.error().english().empty() && is_utf8(seats.error().english()));
   demand(decode_plan(encode_plan(seats->plan)) == seats->plan);
   const SeatPicker picker{seats->plan};
   for (std::size_t i = 0; i < seats->groups.size(); ++i)
     demand(picker.free_in(i) == seats->groups[i].seats);
   for (const auto& seat : seats->plan.seats)
-    demand(!seat.label.empty() && http::is_utf8(seat.label) && seat.x >= 0 && seat.y >= 0);
+    demand(!seat.label.empty() && is_utf8(seat.label) && seat.x >= 0 && seat.y >= 0);
 }
 
 // What the bounded input leaves out must not change whether a text is valid.
@@ -72,15 +72,17 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
   if (const auto hall = decode_hall(bytes)) demand(encode_hall(*hall) == bytes);
   if (const auto site = http::origin_of_site(bytes))
     demand(http::origin_of_site(*site) == site && site->find_first_of(" ;,'*\r\n") == site->npos);
-  const auto body = http::parse_json(bytes);
-  if (!body) return 0;
-  if (const auto form = http::read_show_form(body->root(), nullptr, {})) {
+  static const auto shape =
+      http::takes(http::show_fields, http::production_fields, http::date_fields);
+  const test::SentBody sent{bytes, shape};
+  if (!sent.document()) return 0;
+  if (const auto form = http::read_show_form(sent.body(), nullptr)) {
     const Show::Details& show = form->details;
     const auto again =
         parse_local_time(local_time_text(show.starts_at, show.time_zone), show.time_zone);
     demand(again.value_or(show.starts_at) == show.starts_at);
   }
-  if (const auto form = http::read_production_form(body->root(), nullptr, {}, 0))
+  if (const auto form = http::read_production_form(sent.body(), nullptr, 0))
     demand(!form->dates.empty() &&
            std::all_of(form->dates.begin(), form->dates.end(),
                        [&](TimeMs start) { return start > 0 && start < form->details.starts_at; }));

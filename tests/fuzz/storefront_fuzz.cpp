@@ -7,11 +7,14 @@
 #include "actors/market/accounts/sealed_tokens.hpp"
 #include "actors/market/domain/colour.hpp"
 #include "base/phrase.hpp"
-#include "http/core/office_forms.hpp"
+#include "http/audience/audience_forms.hpp"
+#include "http/core/common_forms.hpp"
+#include "http/identity/shop_forms.hpp"
 #include "http/page/page_parts.hpp"
 #include "http/shows/description_html.hpp"
 #include "http/shows/imports/picture_import.hpp"
 #include "tests/fuzz/target.hpp"
+#include "tests/support/forms.hpp"
 
 namespace storefront_fuzz {
 
@@ -42,10 +45,12 @@ void check_page(const std::string& text) {
 
 void check_forms(const std::string& text) {
   using namespace usher;
-  const auto body = http::parse_json(text).value_or(http::JsonDocument{});
-  if (const auto guest = http::read_guest(body.root()); guest && guest->email.empty()) std::abort();
-  if (const auto gift = http::read_gift(body.root()); gift && gift->tickets.empty()) std::abort();
-  if (const auto shop = http::read_shop_details(body.root());
+  static const auto shape = http::takes(http::guest_form, http::gift_form, http::shop_form);
+  const test::SentBody sent{text, shape};
+  const http::Body body = sent.document() ? sent.body() : http::Body{};
+  if (const auto guest = http::guest_form.read(body); guest && guest->email.empty()) std::abort();
+  if (const auto gift = http::gift_form.read(body); gift && gift->tickets.empty()) std::abort();
+  if (const auto shop = http::shop_form.read(body);
       shop && !shop->colour.empty() && !Colour::parse(shop->colour))
     std::abort();
   if (const auto colour = Colour::parse(text); colour && !Colour::parse(colour->on_dark().text()))

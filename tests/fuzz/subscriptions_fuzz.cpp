@@ -12,6 +12,7 @@
 #include "http/front/text.hpp"
 #include "tests/fuzz/target.hpp"
 #include "tests/fuzz/text_reference.hpp"
+#include "tests/support/forms.hpp"
 
 namespace subscriptions_fuzz {
 
@@ -22,7 +23,6 @@ using namespace usher::http;
 using namespace usher::reference;
 using Json = nlohmann::json;
 
-constexpr TimeMs now = 1'705'111'746'123;
 constexpr DurationMs day_ms = 86'400'000;
 constexpr SubscriptionLimits limits{.events_max = 4};
 
@@ -47,20 +47,20 @@ void check_subjects(const std::vector<std::string>& subjects) {
            }));
 }
 
-void check_grant(const JsonValue& body, const Json& reference) {
-  const auto grant = read_grant(body, now);
+void check_grant(std::string_view text, const Json& reference) {
+  const auto grant = test::read_form(grant_form, text);
   if (!is_accepted(grant)) return;
   check_subjects(grant->subjects);
   demand(!grant->service.empty() && grant->service.size() <= 64);
   demand(consists_of(grant->service, "abcdefghijklmnopqrstuvwxyz0123456789-"));
-  demand(grant->expires_at >= now + 1'000 && grant->expires_at <= now + 3'650 * day_ms);
+  demand(grant->expires_at >= 1'000 && grant->expires_at <= 3'650 * day_ms);
   Json again = {{"service", grant->service},
                 {"subjects", grant->subjects},
-                {"expiresInMs", grant->expires_at - now}};
+                {"expiresInMs", grant->expires_at}};
   for (const Scope scope : grant->scopes)
     again["scopes"].push_back(scope_names.at(static_cast<std::size_t>(scope) - 1).second);
   demand(again["scopes"] == reference.value("scopes", Json::array({"subscriptions"})));
-  demand(read_grant(parse_json(again.dump()).value().root(), now) == grant);
+  demand(test::read_form(grant_form, again.dump()) == grant);
 }
 
 // The URL is passed on as a C string and goes into a request line.
@@ -69,10 +69,14 @@ void check_url(const std::string& url) {
   demand(std::ranges::none_of(url, [](unsigned char c) { return c <= ' ' || c == 0x7f; }));
 }
 
-void check_definition(const JsonValue& body) {
+const Form<Subscription::Definition>& subscription_form() {
   static const WebhookOptions webhooks;
-  static const std::vector<std::string> granted = {"ticket:*", "order:created"};
-  const auto definition = read_definition(body, limits, webhooks, granted);
+  static const auto form = definition_form(limits, webhooks, {"ticket:*", "order:created"});
+  return form;
+}
+
+void check_definition(const Body& body) {
+  const auto definition = subscription_form().read(body);
   if (!is_accepted(definition)) return;
   check_subjects(definition->subjects);
   for (const std::string_view subject : all_subjects)
@@ -90,12 +94,11 @@ void check_definition(const JsonValue& body) {
     check_url(definition->url);
     again["url"] = definition->url;
   }
-  demand(read_definition(parse_json(again.dump()).value().root(), limits, webhooks, granted) ==
-         definition);
+  demand(test::read_form(subscription_form(), again.dump()) == definition);
 }
 
-void check_start(const JsonValue& body, const Json& reference) {
-  const auto start = read_start(body);
+void check_start(const Body& body, const Json& reference) {
+  const auto start = start_form.read(body);
   if (!is_accepted(start)) return;
   const Json sent = reference.value("from", Json{});
   demand(sent.is_null() ? start->from == "start" : sent == start->from);
@@ -107,8 +110,8 @@ void check_start(const JsonValue& body, const Json& reference) {
   demand(cursor->mark || cursor->seq == 0);
 }
 
-void check_next(const JsonValue& body, const Json& reference) {
-  const auto next = read_next(body, limits);
+void check_next(const Body& body, const Json& reference) {
+  const auto next = next_form(limits).read(body);
   if (!is_accepted(next)) return;
   demand(next->limit >= 1 && next->limit <= limits.events_max);
   demand(next->wait_ms >= 0 && next->wait_ms <= limits.wait_ms_max);
@@ -118,8 +121,8 @@ void check_next(const JsonValue& body, const Json& reference) {
   demand(wait.is_null() ? next->wait_ms == 0 : wait == next->wait_ms);
 }
 
-void check_leases(const JsonValue& body, const Json& reference) {
-  const auto leases = read_leases(body, limits);
+void check_leases(const Body& body, const Json& reference) {
+  const auto leases = leases_form(limits).read(body);
   if (!is_accepted(leases)) return;
   demand(!leases->empty() && leases->size() <= limits.events_max);
   demand(leases->size() == reference.at("leases").size());
@@ -141,9 +144,9 @@ bool is_event_id(std::string_view text, std::size_t shards) {
          is_canonical_number(parts[1]);
 }
 
-void check_event_id(const JsonValue& body, const Json& reference, std::size_t shards) {
+void check_event_id(const Body& body, const Json& reference, std::size_t shards) {
   const Json sent = reference.value("event", Json{});
-  const auto id = read_event_id(body, shards);
+  const auto id = event_form(shards).read(body);
   demand(is_accepted(id) == (sent.is_string() && is_event_id(sent.get<std::string>(), shards)));
   demand(!id || sent == *id);
 }
@@ -151,24 +154,26 @@ void check_event_id(const JsonValue& body, const Json& reference, std::size_t sh
 }  // namespace
 
 int test_one_input(const std::uint8_t* data, std::size_t size) {
-  Request request;
-  request.headers.add("Content-Type", "application/json");
-  request.body.assign(reinterpret_cast<const char*>(data), size);
-  const auto body = read_json(request, {.depth_max = 8}).and_then(as_object);
-  if (!body) {
-    demand(body.error().status == 400 && !body.error().complaint.message.empty());
+  const std::string_view text =
+      size == 0 ? "{}" : std::string_view{reinterpret_cast<const char*>(data), size};
+  static const FieldShape shape = takes(subscription_form(), start_form, next_form(limits),
+                                        leases_form(limits), event_form(64));
+  const test::SentBody sent{text, shape, {}, {.depth_max = 8}};
+  if (const auto& parsed = sent.document(); !parsed) {
+    demand(parsed.error().status == 400 && !parsed.error().complaint.message.empty());
     return 0;
   }
-  demand(body->is_object());
-  const Json reference = Json::parse(size == 0 ? "{}" : request.body, nullptr, false);
+  const Body body = sent.body();
+  if (!body.is_object()) return 0;
+  const Json reference = Json::parse(text, nullptr, false);
   if (reference.is_discarded()) return 0;  // a number does not fit a double
-  check_grant(*body, reference);
-  check_definition(*body);
-  check_start(*body, reference);
-  check_next(*body, reference);
-  check_leases(*body, reference);
-  check_event_id(*body, reference, 64);
-  check_event_id(*body, reference, 128);
+  check_grant(text, reference);
+  check_definition(body);
+  check_start(body, reference);
+  check_next(body, reference);
+  check_leases(body, reference);
+  check_event_id(body, reference, 64);
+  check_event_id(body, reference, 128);
   return 0;
 }
 

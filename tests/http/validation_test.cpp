@@ -5,7 +5,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include "http/accounts/account_forms.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/tickets/ticket_forms.hpp"
+#include "tests/support/forms.hpp"
 
 namespace validation_test {
 
@@ -16,36 +19,35 @@ namespace {
 
 constexpr std::size_t depth_max = 32;
 const ValidationLimits limits;
+const FieldShape shape = shape_of_names({"a", "b", "d", "title"});
 
-std::expected<JsonBody, BodyError> parsed(std::string text,
-                                          const std::string& type = "application/json") {
+std::expected<JsonDocument, BodyError> parsed(std::string text,
+                                              const std::string& type = "application/json") {
   Request request;
   request.body = std::move(text);
   if (!type.empty()) request.headers.add("Content-Type", type);
-  return parse_body(request, {.depth_max = depth_max, .json_only = false});
+  return parse_body(request, shape, {.depth_max = depth_max, .json_only = false});
 }
 
 // As every profile but the course's has it.
-std::expected<JsonBody, BodyError> strictly(
+std::expected<JsonDocument, BodyError> strictly(
     std::string text, std::vector<std::pair<std::string, std::string>> headers) {
   Request request;
   request.body = std::move(text);
   request.headers.entries = std::move(headers);
-  return parse_body(request, {});
+  return parse_body(request, shape, {});
 }
 
-JsonBody body(std::string text) {
+JsonDocument body(std::string text) {
   auto result = parsed(std::move(text));
   REQUIRE(result.has_value());
   return std::move(*result);
 }
 
-JsonDocument document(const std::string& text) { return parse_json(text).value(); }
-
 // The complaint about the price, or the minor units.
 std::string price_of(const std::string& json) {
-  const auto offer = validate_offer(document(R"({"title":"A","price":)" + json + "}").root(),
-                                    limits, OfferRule::create);
+  const auto offer =
+      test::read_form(new_ticket_form, R"({"title":"A","price":)" + json + "}", limits);
   if (offer) return std::to_string(offer->price.minor);
   REQUIRE(offer.error().size() == 1);
   CHECK(offer.error()[0].field == "price");
@@ -53,8 +55,8 @@ std::string price_of(const std::string& json) {
 }
 
 std::string title_of(const std::string& json) {
-  const auto offer = validate_offer(document(R"({"price":1,"title":)" + json + "}").root(), limits,
-                                    OfferRule::create);
+  const auto offer =
+      test::read_form(new_ticket_form, R"({"price":1,"title":)" + json + "}", limits);
   if (offer) return offer->title;
   REQUIRE(offer.error().size() == 1);
   CHECK(offer.error()[0].field == "title");
@@ -120,8 +122,8 @@ TEST_CASE("these are not") {
 TEST_CASE("an address that is short only in Punycode is refused at its sign-up") {
   const std::string label = "xn--fiq" + std::string(54, 'a') + '.';
   const auto sign_up = [](const std::string& email) {
-    return validate_sign_up(
-        document(R"({"password":"long enough","email":")" + email + "\"}").root(), {});
+    return test::read_form(sign_up_form, R"({"password":"long enough","email":")" + email + "\"}",
+                           {});
   };
   CHECK(sign_up("a@" + label + label + "com"));
   CHECK_FALSE(sign_up("a@" + label + label + label + "com"));
@@ -151,9 +153,9 @@ TEST_CASE("an account has one name, and the one that older versions gave it") {
 }
 
 TEST_CASE("who has an address with something invisible signs in, and nobody makes another") {
-  const auto json = document(R"({"email":"a\u200bb@x.co","password":"secret"})");
-  CHECK(validate_sign_in(json.root()).has_value());
-  const auto refused = validate_sign_up(json.root(), limits);
+  const std::string json = R"({"email":"a\u200bb@x.co","password":"secret"})";
+  CHECK(test::read_form(sign_in_form, json).has_value());
+  const auto refused = test::read_form(sign_up_form, json, limits);
   REQUIRE_FALSE(refused);
   CHECK(refused.error() == Complaints{{code::invalid_email, "Email must be valid", "email"}});
 }
@@ -163,26 +165,24 @@ TEST_CASE("a domain that is no encoding of a name is nobody's new address") {
   for (const char* domain : {"xn--a.com", "XN--A.com", "mail.xn--zzzzzzzzzzz.com", "xn--.com",
                              "x.xn--a", "b\u00fccher.xn--a"}) {
     CAPTURE(domain);
-    const auto json =
-        document(std::string{R"({"email":"a@)"} + domain + R"(","password":"secret"})");
-    const auto refused = validate_sign_up(json.root(), limits);
+    const std::string json = std::string{R"({"email":"a@)"} + domain + R"(","password":"secret"})";
+    const auto refused = test::read_form(sign_up_form, json, limits);
     REQUIRE_FALSE(refused);
     CHECK(refused.error() == Complaints{{code::invalid_email, "Email must be valid", "email"}});
   }
-  CHECK(validate_sign_in(document(R"({"email":"a@xn--a.com","password":"secret"})").root())
-            .has_value());
+  CHECK(
+      test::read_form(sign_in_form, R"({"email":"a@xn--a.com","password":"secret"})").has_value());
   for (const char* domain : {"xn--bcher-kva.example", "x.xn--p1ai", "ab--c.com", "a-b.com"}) {
     CAPTURE(domain);
-    const auto json =
-        document(std::string{R"({"email":"a@)"} + domain + R"(","password":"secret"})");
-    CHECK(validate_sign_up(json.root(), limits).has_value());
+    const std::string json = std::string{R"({"email":"a@)"} + domain + R"(","password":"secret"})";
+    CHECK(test::read_form(sign_up_form, json, limits).has_value());
   }
 }
 
 TEST_CASE("passwords are trimmed, then counted in characters") {
   const auto accepts = [](const std::string& password) {
     const nlohmann::json json{{"email", "a@x.co"}, {"password", password}};
-    const auto credentials = validate_sign_up(document(json.dump()).root(), limits);
+    const auto credentials = test::read_form(sign_up_form, json.dump(), limits);
     return credentials ? credentials->password : "no";
   };
   CHECK(accepts("abc") == "no");
@@ -203,7 +203,7 @@ TEST_CASE("the limits of passwords are configurable and named in the text") {
   production.password_length_min = 10;
   production.password_length_max = 128;
   const auto credentials =
-      validate_sign_up(document(R"({"email":"a@x.co","password":"123456789"})").root(), production);
+      test::read_form(sign_up_form, R"({"email":"a@x.co","password":"123456789"})", production);
   REQUIRE_FALSE(credentials);
   CHECK(credentials.error() ==
         Complaints{{code::invalid_password, "Password must be between 10 and 128 characters",
@@ -214,7 +214,7 @@ TEST_CASE("an e-mail that is not text is not valid") {
   for (const std::string json : {"null", "5", "true", "[]", "[\"a@x.co\"]", "{}"}) {
     CAPTURE(json);
     const auto text = R"({"password":"abcd","email":)" + json + "}";
-    const auto credentials = validate_sign_up(document(text).root(), limits);
+    const auto credentials = test::read_form(sign_up_form, text, limits);
     REQUIRE_FALSE(credentials);
     CHECK(credentials.error() == Complaints{{code::invalid_email, "Email must be valid", "email"}});
   }
@@ -291,7 +291,7 @@ TEST_CASE("a title has a largest length, in characters") {
 }
 
 TEST_CASE("a missing price has another text when a ticket is changed") {
-  const auto offer = validate_offer(document("{}").root(), limits, OfferRule::update);
+  const auto offer = test::read_form(edited_ticket_form, "{}", limits);
   REQUIRE_FALSE(offer);
   CHECK(offer.error() ==
         Complaints{
@@ -336,8 +336,8 @@ TEST_CASE("malformed JSON is 400") {
 
 TEST_CASE("line ends and tabs may separate tokens, but may not be in a string") {
   const auto spaced = body("{\r\n\t\"a\":\t\"x\\\\\",\n\"b\":\"\\\" \\n\"\r\n}\n");
-  CHECK(spaced.text("a") == "x\\");
-  CHECK(spaced.text("b") == "\" \n");
+  CHECK(spaced["a"].text() == "x\\");
+  CHECK(spaced["b"].text() == "\" \n");
   for (const std::string blank : {"\n", "\r", "\t"})
     for (const std::string& text :
          {R"({"a":"\")" + blank + "\"}", R"({"a\\":")" + blank + "\"}", "[1" + blank + "2]"}) {
@@ -347,15 +347,15 @@ TEST_CASE("line ends and tabs may separate tokens, but may not be in a string") 
 }
 
 TEST_CASE("an array, an empty body and another content type have no fields") {
-  CHECK(body("[]").fields.empty());
-  CHECK(body("[{\"title\":\"A\"}]").fields.empty());
-  CHECK(body("").fields.empty());
+  CHECK(body("[]").root().names().empty());
+  CHECK(body("[{\"title\":\"A\"}]").root().names().empty());
+  CHECK(body("").root().names().empty());
   for (const std::string type : {"", "text/plain", "application/jsonp",
                                  "application/x-www-form-urlencoded", "multipart/form-data"}) {
     CAPTURE(type);
     const auto result = parsed("{not json", type);
     REQUIRE(result);
-    CHECK(result->fields.empty());
+    CHECK(result->root().names().empty());
   }
 }
 
@@ -426,25 +426,26 @@ TEST_CASE("a body has only a few numbers that are slow to read, and any number o
 
 TEST_CASE("of several fields with one name the last counts, and nested ones do not") {
   const auto fields = body(R"({"a":"first","b":{"a":"inner","c":1},"a":"last","d":[[],1]})");
-  CHECK(fields.text("a") == "last");
-  CHECK_FALSE(fields.find("c"));
-  CHECK(fields.find("b")->kind == JsonField::Kind::object);
-  CHECK(fields.find("d")->kind == JsonField::Kind::array);
+  CHECK(fields["a"].text() == "last");
+  CHECK_FALSE(fields["c"].is_given());
+  CHECK(fields["b"].is_object());
+  CHECK(fields["d"].is_array());
 }
 
 TEST_CASE("fields without end do not fill the memory") {
   std::string text = "{\"title\":\"A\"";
   for (int i = 0; i < 10'000; ++i) text += ",\"f" + std::to_string(i) + "\":1";
   const auto fields = body(text + "}");
-  CHECK(fields.fields.size() == 64);
-  CHECK(fields.text("title") == "A");
+  CHECK(fields.root().size() == 1);
+  CHECK(fields.unknown.size() == JsonDocument::unknown_max);
+  CHECK(fields["title"].text() == "A");
 }
 
 TEST_CASE("a price has the decimals of its currency, and the gateway's limits") {
   ValidationLimits in;
   const auto complaint_or_minor = [&](const std::string& json) {
-    const auto offer = validate_offer(document(R"({"title":"A","price":)" + json + "}").root(), in,
-                                      OfferRule::create);
+    const auto offer =
+        test::read_form(new_ticket_form, R"({"title":"A","price":)" + json + "}", in);
     return offer ? std::to_string(offer->price.minor) : offer.error()[0].message;
   };
   in.currency = *find_currency("jpy");

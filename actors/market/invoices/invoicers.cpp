@@ -22,12 +22,6 @@ RatedDocument summary_of(const Document& document) {
       document.sums_by_rate()};
 }
 
-Task<Seen<Invoicer>> set_invoice_details(const Invocation& call, const UserId& seller,
-                                         Invoicer::Details details) {
-  return call.market.ask<Invoicer>(invoicer_of(seller), Invoicer::SetDetails{std::move(details)},
-                                   call.ask_options());
-}
-
 ListPlan OrdersToBill::plan(const Runtime& runtime) const {
   return paged(runtime.lists, page).partial_if(true);
 }

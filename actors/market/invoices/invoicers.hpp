@@ -35,8 +35,6 @@ struct RatedDocument {
 
 // The invoicer exists once its seller has entered details.
 [[nodiscard]] InvoicerId invoicer_of(const UserId& seller);
-Task<Seen<Invoicer>> set_invoice_details(const Invocation& call, const UserId& seller,
-                                         Invoicer::Details details);
 
 // Of one seller or of all, by seller and time of payment. Shards that are down are left out.
 struct OrdersToBill {

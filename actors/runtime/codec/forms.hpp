@@ -129,7 +129,7 @@ void put(ByteWriter& out, const std::optional<T>& value) {
 template <class T>
 void get(ByteReader& in, std::optional<T>& value) {
   if (!in.boolean()) return value.reset();
-  T read{};  // not emplace(): Clang 14 rejects it for a nested type with default initializers
+  T read{};  // not emplace(): Clang rejects it for a nested type with default initializers
   get(in, read);
   value = std::move(read);
 }

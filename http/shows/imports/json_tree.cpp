@@ -19,16 +19,16 @@ std::string cut_json_text(std::string_view text) {
 // The methods are nlohmann's SAX interface.
 class JsonTreeReader {
  public:
-  using Kind = JsonNode::Kind;
+  using Kind = JsonTree::value_t;
   JsonTreeReader(JsonInput& input, std::span<const std::string_view> keys, const JsonFilter& filter)
       : input_(input), keys_(keys), filter_(filter) {}
 
-  bool null() { return leaf(Kind::null, {}); }
-  bool boolean(bool value) { return leaf(Kind::boolean, value ? "true" : "false"); }
+  bool null() { return leaf(nullptr); }
+  bool boolean(bool value) { return leaf(value); }
   bool number_integer(std::int64_t value) { return number(std::to_string(value)); }
   bool number_unsigned(std::uint64_t value) { return number(std::to_string(value)); }
   bool number_float(double, const std::string& text) { return number(text); }
-  bool string(std::string& text) { return leaf(Kind::string, text); }
+  bool string(std::string& text) { return skips_value() || keep(here(cut_json_text(text))); }
   bool binary(nlohmann::json::binary_t&) { return false; }
   bool key(std::string& name) {
     key_ = cut_json_text(name);
@@ -65,12 +65,18 @@ class JsonTreeReader {
     return false;
   }
   bool keep(JsonNode node) {
-    kept_.bytes += node.key.size() + node.text.size();
+    kept_.bytes += node.key.size() + node.value().text().size();
     if (++kept_.nodes > JsonNode::kept_max || kept_.bytes > JsonNode::kept_bytes_max)
       return fail(too_many());
-    (path_.empty() ? root : path_.back().children.emplace_back()) = std::move(node);
+    if (path_.empty())
+      root = std::move(node);
+    else if (JsonTree& parent = path_.back().tree; parent.is_array())
+      parent.push_back(std::move(node.tree));
+    else
+      parent[std::move(node.key)] = std::move(node.tree);
     return true;
   }
+  JsonNode here(JsonTree tree) { return {std::exchange(key_, {}), input_.line(), std::move(tree)}; }
   // Of the value that begins now.
   bool skips_value() {
     if (!std::exchange(is_unwanted_, false) && skipped_depth_ == 0) return false;
@@ -79,12 +85,9 @@ class JsonTreeReader {
   }
   bool number(std::string_view text) {
     input_.note_number();
-    return leaf(Kind::number, text);
+    return skips_value() || keep(here(json_number(cut_json_text(text))));
   }
-  bool leaf(Kind kind, std::string_view text) {
-    return skips_value() ||
-           keep({kind, std::exchange(key_, {}), cut_json_text(text), input_.line(), {}});
-  }
+  bool leaf(JsonTree tree) { return skips_value() || keep(here(std::move(tree))); }
   bool open(Kind kind) {
     if (path_.size() + skipped_depth_ == JsonNode::depth_max)
       return fail(phrase("the JSON is nested too deeply"));
@@ -92,7 +95,9 @@ class JsonTreeReader {
       ++skipped_depth_;
       return true;
     }
-    path_.push_back({kind, std::exchange(key_, {}), {}, input_.line(), {}});
+    path_.push_back(here(kind));
+    // An object copies its members when it grows, and a seat has up to five.
+    if (kind == Kind::object) path_.back().tree.get_ref<JsonTree::object_t&>().reserve(5);
     kept_before_.push_back(kept_);
     return true;
   }
@@ -125,18 +130,6 @@ class JsonTreeReader {
 };
 
 }  // namespace
-
-const JsonNode* JsonNode::find(std::string_view name) const {
-  for (auto child = children.rbegin(); child != children.rend(); ++child)
-    if (child->key == name) return &*child;
-  return nullptr;
-}
-
-std::string_view JsonNode::text_of(std::string_view name) const {
-  const JsonNode* member = find(name);
-  if (!member || member->kind == Kind::boolean) return {};
-  return member->text;
-}
 
 std::expected<JsonNode, Phrase> parse_json_tree(TextCursor& text,
                                                 std::span<const std::string_view> keys,

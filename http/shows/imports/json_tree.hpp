@@ -1,20 +1,21 @@
-// An uploaded JSON file with line numbers, in bounded memory. Numbers keep their text, because
-// money must not pass through floating point.
+// Reads an uploaded JSON file in bounded memory, and knows the line of each array and object.
 #pragma once
 
 #include <cstddef>
 #include <expected>
 #include <functional>
+#include <nlohmann/json.hpp>
 #include <span>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "base/phrase.hpp"
+#include "http/front/json_value.hpp"
 #include "http/shows/imports/text_cursor.hpp"
 
 namespace usher::http {
 
+// A value and its place in the file.
 struct JsonNode {
   static constexpr std::size_t depth_max = 32;
   static constexpr std::size_t kept_max = 100'000;            // nodes at one time
@@ -22,17 +23,14 @@ struct JsonNode {
   // A longer key, string or number is cut and ends with an ellipsis. No field allows this length.
   static constexpr std::size_t text_bytes_max = 64 * 1024;
 
-  enum class Kind { null, boolean, number, string, array, object };
-  Kind kind = Kind::null;
   std::string key;  // in its object
-  std::string text;
   std::size_t line = 0;
-  std::vector<JsonNode> children;
+  JsonTree tree;
 
-  // Null if there is no such member.
-  [[nodiscard]] const JsonNode* find(std::string_view name) const;
-  // Of a member that is a string or a number; otherwise empty.
-  [[nodiscard]] std::string_view text_of(std::string_view name) const;
+  [[nodiscard]] JsonValue value() const { return JsonValue{tree}; }
+  [[nodiscard]] std::string_view text_of(std::string_view name) const {
+    return value()[name].plain_text();
+  }
 };
 
 // Sees each complete array and object, as the last of the path from the root. It returns whether

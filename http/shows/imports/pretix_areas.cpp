@@ -17,22 +17,16 @@ using Point = Area::Corner;
 
 constexpr double full_turn = 360;
 
-const JsonNode& member(const JsonNode& node, std::string_view key) {
-  static const JsonNode none;
-  const JsonNode* found = node.find(key);
-  return found ? *found : none;
+double number(const JsonValue& node, std::string_view key) {
+  return read_coordinate(node[key].plain_text()).value_or(0);
 }
 
-double number(const JsonNode& node, std::string_view key) {
-  return read_coordinate(node.text_of(key)).value_or(0);
-}
-
-Point point(const JsonNode& node) { return {number(node, "x"), number(node, "y")}; }
+Point point(const JsonValue& node) { return {number(node, "x"), number(node, "y")}; }
 
 // Its middle is relative to the node's position, which is a corner of a rectangle.
-Area outline_of(const JsonNode& node) {
-  const std::string_view shape = node.text_of("shape");
-  const JsonNode& size = member(node, shape);
+Area outline_of(const JsonValue& node) {
+  const std::string_view shape = node["shape"].plain_text();
+  const JsonValue size = node[shape];
   Area area{.is_round = shape == "circle" || shape == "ellipse"};
   if (shape == "rectangle") {
     area.width = number(size, "width");
@@ -42,10 +36,10 @@ Area outline_of(const JsonNode& node) {
   } else if (shape == "circle") {
     area.width = area.height = 2 * number(size, "radius");
   } else if (shape == "ellipse") {
-    area.width = 2 * number(member(size, "radius"), "x");
-    area.height = 2 * number(member(size, "radius"), "y");
-  } else if (const auto& points = member(size, "points").children; !points.empty()) {
-    for (const JsonNode& each : points) area.corners.push_back(point(each));
+    area.width = 2 * number(size["radius"], "x");
+    area.height = 2 * number(size["radius"], "y");
+  } else if (const auto points = size["points"].items(); !points.empty()) {
+    for (const JsonValue& each : points) area.corners.push_back(point(each));
     const auto [left, right] = std::ranges::minmax(area.corners, {}, &Point::x);
     const auto [top, bottom] = std::ranges::minmax(area.corners, {}, &Point::y);
     area.width = right.x - left.x;
@@ -57,20 +51,20 @@ Area outline_of(const JsonNode& node) {
   return area;
 }
 
-AreaKind kind_of(const JsonNode& node, const std::string& text) {
+AreaKind kind_of(const JsonValue& node, const std::string& text) {
   for (const AreaKind kind :
        {AreaKind::shape, AreaKind::stage, AreaKind::standing, AreaKind::table})
-    if (node.text_of("kind") == name_of(kind)) return kind;
+    if (node["kind"].plain_text() == name_of(kind)) return kind;
   const std::string word = folded(text);
   for (const char* stage : {"stage", "buhne", "buehne", "scene", "escenario", "palco", "podium"})
     if (word == stage) return AreaKind::stage;
   return AreaKind::shape;
 }
 
-void place(Area& area, const JsonNode& node) {
+void place(Area& area, const JsonValue& node) {
   const double degrees = std::fmod(number(node, "rotation"), full_turn) + full_turn;
   const double angle = degrees * 2 * std::numbers::pi / full_turn;
-  const Point origin = point(member(node, "position")), middle{area.x, area.y};
+  const Point origin = point(node["position"]), middle{area.x, area.y};
   area.x = origin.x + middle.x * std::cos(angle) - middle.y * std::sin(angle);
   area.y = origin.y + middle.x * std::sin(angle) + middle.y * std::cos(angle);
   area.rotation = static_cast<std::uint32_t>(std::fmod(std::round(degrees), full_turn));
@@ -79,10 +73,10 @@ void place(Area& area, const JsonNode& node) {
 }  // namespace
 }  // namespace pretix_areas
 
-std::expected<std::vector<PlanArea<double>>, Phrase> areas_in(const JsonNode& area) {
+std::expected<std::vector<PlanArea<double>>, Phrase> areas_in(const JsonValue& area) {
   using namespace pretix_areas;
-  const JsonNode& caption = member(area, "text");
-  const auto label = read_label(caption.text_of("text"));
+  const JsonValue caption = area["text"];
+  const auto label = read_label(caption["text"].plain_text());
   if (!label)
     return std::unexpected{phrase("{0} {1}", phrase("the text of a shape"), label.error())};
   const std::string& text = *label;
@@ -91,12 +85,13 @@ std::expected<std::vector<PlanArea<double>>, Phrase> areas_in(const JsonNode& ar
     return std::unexpected{
         phrase("{0} {1}", phrase("the capacity of an area"),
                phrase("must be a whole number from {0} to {1}", 0, Show::places_max))};
-  const Point text_at = point(member(caption, "position"));
+  const Point text_at = point(caption["position"]);
   std::vector<Area> found;
   bool is_text_apart = true;
   if (Area shape = outline_of(area); shape.width > 0 && shape.height > 0) {
-    is_text_apart = caption.find("position") && (std::abs(text_at.x - shape.x) > shape.width / 4 ||
-                                                 std::abs(text_at.y - shape.y) > shape.height / 4);
+    is_text_apart =
+        caption["position"].is_given() && (std::abs(text_at.x - shape.x) > shape.width / 4 ||
+                                           std::abs(text_at.y - shape.y) > shape.height / 4);
     if (!is_text_apart) shape.text = text;
     shape.kind = kind_of(area, text);
     shape.capacity = static_cast<std::uint32_t>(capacity);

@@ -1,5 +1,6 @@
 // Seats from a pretix seating plan: zones of rows of seats, each placed relative to its parent.
 // Members come in any order, so seats wait until their row and zone are complete.
+#include <array>
 #include <deque>
 #include <functional>
 #include <utility>
@@ -24,13 +25,15 @@ struct Point {
   double y = 0;
 };
 
-std::expected<std::optional<Point>, Phrase> position_of(const JsonNode& node) {
-  const JsonNode* position = node.find("position");
-  if (!position || position->kind == JsonNode::Kind::null) return std::nullopt;
-  const auto x = read_coordinate(position->text_of("x")),
-             y = read_coordinate(position->text_of("y"));
+// `line` is that of the last position that was an object.
+std::expected<std::optional<Point>, Phrase> position_of(const JsonNode& node, std::size_t line) {
+  const JsonValue position = node.value()["position"];
+  if (!position.is_given() || position.is_null()) return std::nullopt;
+  const auto x = read_coordinate(position["x"].plain_text()),
+             y = read_coordinate(position["y"].plain_text());
   if (!x || !y)
-    return error_in_line(position->line, phrase("a position needs the numbers x and y"));
+    return error_in_line(position.is_object() ? line : node.line,
+                         phrase("a position needs the numbers x and y"));
   return Point{*x, *y};
 }
 
@@ -51,15 +54,19 @@ class Reader {
     const JsonNode& node = path.back();
     if (path.size() > 3 && path[1].key == "zones" && path[3].key == "areas")
       return filter_area(path.subspan(3));
-    if (path.size() == 1 || (path.size() % 2 == 0 && node.key == "position")) return true;
+    if (path.size() == 1) return true;
+    if (path.size() % 2 == 0 && node.key == "position") {
+      position_lines_.at(path.size() - 1) = node.line;
+      return true;
+    }
     const std::size_t level = path.size() / 2;
     for (std::size_t i = 0; i < level; ++i)
       if (i == std::size(lists) || path[2 * i + 1].key != lists[i]) return false;
     if (path.size() % 2 == 0) {  // a list, whose objects are gone by now
-      if (node.kind == JsonNode::Kind::array && node.children.empty()) return true;
+      if (node.tree.is_array() && node.tree.empty()) return true;
       return error_in_line(node.line, phrase("{0} must be a list of objects", node.key));
     }
-    const auto position = position_of(node);
+    const auto position = position_of(node, position_lines_.at(path.size()));
     if (!position) return std::unexpected{position.error()};
     const Point origin = position->value_or(Point{});
     ImportStep step;
@@ -92,7 +99,7 @@ class Reader {
     constexpr std::size_t depth_max = 5;  // of a polygon's point
     const std::size_t line = path.back().line;
     if (path.size() == 2) {
-      auto areas = areas_in(path.back());
+      auto areas = areas_in(path.back().value());
       if (!areas) return error_in_line(line, areas.error());
       for (auto& area : *areas) areas_.push_back(std::move(area));
       if (areas_.size() > SeatPlan::areas_max)
@@ -100,7 +107,7 @@ class Reader {
                              phrase("a plan can have at most {0} areas", SeatPlan::areas_max));
     }
     if (path.size() <= 2 || path.size() > depth_max) return false;
-    if (path[path.size() - 2].children.size() < SeatPlan::corners_max) return true;
+    if (path[path.size() - 2].tree.size() < SeatPlan::corners_max) return true;
     return error_in_line(line,
                          phrase("a shape can have at most {0} corners", SeatPlan::corners_max));
   }
@@ -169,6 +176,7 @@ class Reader {
   std::deque<Row> rows_;
   std::vector<PlanArea<double>> areas_;
   std::size_t count_ = 0;
+  std::array<std::size_t, JsonNode::depth_max> position_lines_{};  // by the depth of their owner
 };
 
 }  // namespace
@@ -180,7 +188,7 @@ SeatImport import_pretix(const EncodedText& text, const ImportRules& rules) {
   const auto root = parse_json_tree(cursor, pretix_plan::keys,
                                     std::bind_front(&pretix_plan::Reader::filter, &reader));
   if (!root) return std::unexpected{root.error()};
-  if (!root->find("zones"))
+  if (!root->value()["zones"].is_given())
     return error_in_line(root->line, phrase("a pretix seating plan needs a list of zones"));
   return std::move(reader).finish();
 }

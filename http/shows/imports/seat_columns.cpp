@@ -99,9 +99,7 @@ bool has_required(const PerSeatField<std::size_t>& places) {
 
 std::string title_of(std::string_view cell, std::size_t place) {
   if (cell.empty()) return std::format("Column {}", place + 1);
-  std::string_view title = cell.substr(0, SeatColumns::title_bytes_max);
-  while (!is_utf8(title)) title.remove_suffix(1);
-  return std::string{title};
+  return std::string{utf8_prefix(cell, SeatColumns::title_bytes_max)};
 }
 
 }  // namespace
