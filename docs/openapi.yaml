@@ -8515,7 +8515,7 @@ components:
         awaitsFunds: {type: boolean, description: Present while the shop's balance at the gateway is too low for it.}
     Sale:
       type: object
-      required: [orderId, orderStatus, createdAt, holdUntil, currency, test, items, total,
+      required: [orderId, orderNumber, orderStatus, createdAt, holdUntil, currency, test, items, total,
                  refunded, disputed, owed, payment, refunds, disputes]
       properties:
         orderId: {$ref: '#/components/schemas/Id'}
@@ -8903,7 +8903,7 @@ components:
       type: object
       required: [giftCards, seasons]
       properties:
-        baskets: {type: boolean, description: Whether the shop can pay several orders at once.}
+        baskets: {type: boolean, description: Always true.}
         takesGiftCards: {type: boolean, description: Whether a buyer may have a gift card of this seller.}
         giftCards: {type: boolean, description: Whether the seller sells them now.}
         seasons: {type: array, items: {$ref: '#/components/schemas/Season'}}
@@ -9086,7 +9086,7 @@ components:
       enum: [cancelled, unpaid, disputed, refund_due, charged_back, refunded, partly_refunded, no_tickets, paid]
     FoundOrder:
       type: object
-      required: [orderId, orderStatus, createdAt, title, buyer, resale]
+      required: [orderId, orderNumber, orderStatus, standing, createdAt, title, buyer, resale]
       properties:
         orderId: {$ref: '#/components/schemas/Id'}
         orderNumber: {$ref: '#/components/schemas/OrderNumber'}

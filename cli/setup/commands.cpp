@@ -6,6 +6,7 @@
 #include "base/host_port.hpp"
 #include "cli/command_set.hpp"
 #include "cli/setup/setup.hpp"
+#include "http/accounts/account_forms.hpp"
 #include "http/core/validation.hpp"
 #include "service/process/output.hpp"
 

@@ -114,7 +114,7 @@ const Form<ScanForm> scan_form{
          [](const ScanForm& scan) { return !scan.scanned; }),
      true_or_else("late", &ScanForm::is_late),
      true_or_else("details", &ScanForm::wants_details)},
-    Errors::first};
+    Reports::first};
 
 Attempt attempt_by(Context& context, const ScanForm& form, const StaffLink& link) {
   return {.ticket = form.ticket.value(),

@@ -97,7 +97,7 @@ struct WantedLink {
 const Form<WantedLink> link_form{code::invalid_parameter,
                                  {{"label", {}, DoorLabel{}, &WantedLink::label},
                                   {"showId", {}, DoorId<ShowId>{}, &WantedLink::show}},
-                                 Errors::first};
+                                 Reports::first};
 
 // POST /api/staff-links {label?, showId?}  ->  201 | 400 | 401 | 404 | 409 | 503
 Reply add_link(bool is_replay, Context& context, const Request& request, const Body& body,

@@ -133,7 +133,7 @@ const FieldLabel* AnyForm::label_of(std::string_view name) const {
 Complaints AnyForm::read_body(const Body& body, void* value) const {
   Complaints complaints;
   read_object(FormField{body, complaints}, value);
-  if (errors_ == Errors::first && !complaints.empty())
+  if (reports_ == Reports::first && !complaints.empty())
     complaints.erase(complaints.begin() + 1, complaints.end());
   return complaints;
 }

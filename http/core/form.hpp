@@ -111,7 +111,8 @@ struct AnyRow {
   std::function<void(const FormField&, void* value)> read;
 };
 
-enum class Errors { all, first };
+// Which errors a form reports.
+enum class Reports { all, first };
 
 class AnyForm {
  public:
@@ -120,7 +121,7 @@ class AnyForm {
   [[nodiscard]] const FieldLabel* label_of(std::string_view name) const;
 
  protected:
-  AnyForm(std::optional<ErrorCode> code, Errors errors) : code_(code), errors_(errors) {}
+  AnyForm(std::optional<ErrorCode> code, Reports reports) : code_(code), reports_(reports) {}
 
   [[nodiscard]] Complaints read_body(const Body& body, void* value) const;
   void read_object(FormField object, void* value) const;
@@ -129,7 +130,7 @@ class AnyForm {
 
  private:
   std::optional<ErrorCode> code_;  // nullopt: that of the form which contains it
-  Errors errors_;
+  Reports reports_;
 };
 
 template <class T>
@@ -216,8 +217,9 @@ class Form : public AnyForm {
  public:
   using Row = FormRow<T>;
 
-  Form(std::optional<ErrorCode> code, std::initializer_list<Row> rows, Errors errors = Errors::all)
-      : AnyForm(code, errors) {
+  Form(std::optional<ErrorCode> code, std::initializer_list<Row> rows,
+       Reports reports = Reports::all)
+      : AnyForm(code, reports) {
     rows_.assign(rows.begin(), rows.end());
   }
 

@@ -55,7 +55,7 @@ Form<WantedItem> wish_of_at_least(std::uint64_t quantity_min) {
            },
            {"category", read_category},
            {"quantity", {}, Quantity{quantity_min}, &WantedItem::quantity}},
-          Errors::first};
+          Reports::first};
 }
 
 void add_chosen(const FormField& list, const std::string& category,
@@ -139,7 +139,7 @@ const Form<OrderRequest> items_form{
      [](const FormField& form, OrderRequest& order) {
        if (!order.code.empty() && !form.has_form_failed()) order.show = order.show_id();
      }},
-    Errors::first};
+    Reports::first};
 
 const Form<OrderRequest> order_form{code::invalid_order,
                                     {{"showId",
@@ -149,7 +149,7 @@ const Form<OrderRequest> order_form{code::invalid_order,
                                           field.report(phrase("ShowId must be the id of a show"));
                                       }},
                                      items_form},
-                                    Errors::first};
+                                    Reports::first};
 
 const Form<TicketId> single_ticket_form{
     code::ticket_id_required, {{"ticketId", [](const FormField& field, TicketId& ticket) {

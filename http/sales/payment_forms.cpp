@@ -81,6 +81,13 @@ void read_amount(const FormField& field, RefundRequest& refund) {
   if (!field.sibling("relist").is_given() && refund.tickets.empty()) refund.relist = false;
 }
 
+// The buyer reads it, so a number or a flag is no reason.
+void read_void_reason(const FormField& form, RefundRequest& refund) {
+  if (form["reason"].is_string()) return reason_form.read(form, refund.void_reason.emplace());
+  form["reason"].report(code::reason_required,
+                        phrase("Give a reason of at most {0} bytes", reason_bytes_max));
+}
+
 }  // namespace
 }  // namespace payment_forms
 
@@ -107,16 +114,15 @@ const Form<RefundRequest> refund_form{
      {"relist", phrase("Relist"), as::Flag{}, &RefundRequest::relist},
      payment_forms::ticket_ids(),
      {"amount", payment_forms::read_amount}},
-    Errors::first};
+    Reports::first};
 
 const Form<RefundRequest> void_form{
     code::invalid_refund,
     {payment_forms::no_other_fields(
          phrase("The body must be an object with no fields other than ticketIds and reason")),
      payment_forms::ticket_ids(),
-     {reason_form,
-      [](RefundRequest& refund) -> std::string& { return refund.void_reason.emplace(); }}},
-    Errors::first};
+     {reason_form, payment_forms::read_void_reason}},
+    Reports::first};
 
 const Form<RefundRequest> relist_form{
     code::invalid_refund,
@@ -124,6 +130,6 @@ const Form<RefundRequest> relist_form{
          phrase("The body must be an object with no fields other than ticketIds")),
      payment_forms::ticket_ids(),
      [](const FormField&, RefundRequest& refund) { refund.only_relists = true; }},
-    Errors::first};
+    Reports::first};
 
 }  // namespace usher::http

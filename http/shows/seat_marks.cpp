@@ -53,7 +53,7 @@ const Form<Marks> kind_form{
         if (!marks.kind)
           field.report(phrase("Kind must be ordinary, wheelchair, companion or unsold"));
       }}},
-    Errors::first};
+    Reports::first};
 
 const Form<Marks>& form_of(Marking marking) {
   return marking == Marking::kind ? kind_form : seats_form;

@@ -25,7 +25,7 @@ const Form<Guest> guest_fields{std::nullopt,
                                {{"name", phrase("The name"), as::Line{5}, &Guest::name},
                                 {"age", phrase("The age"), as::Whole{1, 99}, &Guest::age}}};
 
-Form<Dinner> dinner_form(Errors errors = Errors::all) {
+Form<Dinner> dinner_form(Reports reports = Reports::all) {
   return {code::invalid_show,
           {{"title", phrase("Title"), as::Line{10}, &Dinner::title},
            {"open", phrase("Open"), as::Flag{}, &Dinner::is_open},
@@ -34,7 +34,7 @@ Form<Dinner> dinner_form(Errors errors = Errors::all) {
              if (dinner.is_open && !dinner.guests.empty())
                form["guests"].refuse(phrase("need a closed dinner"));
            }},
-          errors};
+          reports};
 }
 
 std::string repeated(const std::string& text, int count) {
@@ -62,7 +62,7 @@ TEST_CASE("errors come in the order of the table, each with its field's path") {
       {code::invalid_show, "The age must be a whole number from 1 to 99", "guests[1].age"},
       {code::invalid_show, "Guests need a closed dinner", "guests"}};
   CHECK(test::read_form(dinner_form(), json).error() == all);
-  CHECK(test::read_form(dinner_form(Errors::first), json).error() == Complaints{all.front()});
+  CHECK(test::read_form(dinner_form(Reports::first), json).error() == Complaints{all.front()});
 }
 
 TEST_CASE("a list that is too long is refused, and only one item more than its limit is kept") {

@@ -2,12 +2,14 @@
 // service, so a request that passes gets 503; web/e2e/payments follows such requests to their end.
 #include "actors/market/sales/decline_limit.hpp"
 #include "actors/runtime/codec/forms.hpp"
+#include "http/core/common_forms.hpp"
 #include "http/core/idempotency.hpp"
 #include "http/core/validation.hpp"
 #include "http/events/export_view.hpp"
 #include "http/page/page_view.hpp"
 #include "http/sales/sale_view.hpp"
 #include "tests/support/api_client.hpp"
+#include "tests/support/forms.hpp"
 
 namespace sale_routes_test {
 
@@ -87,7 +89,8 @@ TEST_CASE_FIXTURE(PaidOrder, "voiding needs the seller and a reason") {
     CHECK(void_as("ada", {{"reason", reason}}).codes() == Errors{"reason_required"});
   CHECK(void_as("ada", {{"reason", "Fraud"}, {"amount", 5}}).codes() == Errors{"unknown_field"});
   CHECK(void_as("ada", {{"reason", std::string(1'000, 'a')}}).status == 503);
-  CHECK(http::read_reason(" Sold by eve@example.com ") == "Sold by [address]");
+  CHECK(test::read_form(http::reason_form, R"({"reason":" Sold by eve@example.com "})") ==
+        "Sold by [address]");
 }
 
 TEST_CASE("a payment method is accepted in place of a token, and a card number is not") {

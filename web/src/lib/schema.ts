@@ -10,8 +10,7 @@ export type OrderStatus = Schemas['OrderStatus'];
 export type TicketHistoryEntry = Schemas['TicketHistoryEntry'];
 export type OrderHistoryEntry = Schemas['OrderHistoryEntry'];
 export type Payment = Schemas['Payment'];
-// The schema also describes an older release's responses, which have no order number.
-export type Sale = Schemas['Sale'] & { orderNumber: string };
+export type Sale = Schemas['Sale'];
 export type Pass = Schemas['Pass'];
 export type DoorTicket = Schemas['DoorTicket'];
 export type StaffLink = Schemas['StaffLink'];

@@ -1,6 +1,6 @@
 // Takes the code, the kind of payment and the buyer's contact, and sells the chosen tickets.
 import { plural, t } from '@lingui/core/macro';
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { type ReactNode, useRef, useState } from 'react';
 import { Button } from '@/components/Button';
 import { Check } from '@/components/Check';
@@ -17,7 +17,6 @@ import { keys } from '@/lib/keys';
 import { paymentNames, type Schemas } from '@/lib/office';
 import { refusal } from '@/lib/refusals';
 import type { Sale } from '@/lib/schema';
-import { offersQuery } from '@/lib/sellerOffers';
 import { useCurrency } from '@/lib/session';
 import { CodeForm } from './CodeForm';
 import { type Contact, contact_fields, ContactFields, no_contact } from './ContactFields';
@@ -43,7 +42,7 @@ interface Props {
   onAdded: (orderId: string) => void; // to the basket
 }
 
-export function Checkout({ show: { id: showId, userId: sellerId, questions, taxRate }, selection: { items, tickets, extras, count, total }, code, inBasket, onSold, onAdded }: Props): ReactNode {
+export function Checkout({ show: { id: showId, questions, taxRate }, selection: { items, tickets, extras, count, total }, code, inBasket, onSold, onAdded }: Props): ReactNode {
   const client = useQueryClient();
   const details = useRef<HTMLDetailsElement>(null);
   const [payment, setPayment] = useState<Payment>('cash');
@@ -53,7 +52,7 @@ export function Checkout({ show: { id: showId, userId: sellerId, questions, taxR
   const [contact = { ...no_contact, ...inBasket?.contact }, setContact] = useState<Contact>();
   // A complimentary ticket needs no discount, and must not take one of a code's uses.
   const isGift = payment === 'complimentary';
-  const mayAdd = useQuery(offersQuery(sellerId)).data?.baskets === true && !isGift && !isLater;
+  const mayAdd = !isGift && !isLater;
   const typed = isGift ? '' : code.text.trim();
   const sell = useMutation<Sale, unknown, Payment>({
     mutationFn: async (kind) => {

@@ -20,7 +20,7 @@ export function BasketOptions({
   const offers = useOffersOf(showId);
   const isInBasket = useBasket().some((each) => each.id === id);
   // A resale or a single ticket has no `showId`, and joins no basket.
-  if (!sellerId || !offers?.baskets || order.status !== 'created') return null;
+  if (!sellerId || !offers || order.status !== 'created') return null;
   const userId = guestToken(id) ? null : order.userId;
   return (
     <div className={css.options}>

@@ -1,6 +1,5 @@
 // What the box office can do with an order's tickets besides a refund: move, exchange or return them.
 import { t } from '@lingui/core/macro';
-import { useQuery } from '@tanstack/react-query';
 import { type ReactNode, useState } from 'react';
 import { Button, ButtonLink } from '@/components/Button';
 import { Disclosure } from '@/components/Disclosure';
@@ -10,7 +9,6 @@ import { isValid } from '@/features/sales/refundable';
 import { ReturnForGiftCard, ReturnSeason } from '@/features/sales/Returns';
 import { money } from '@/lib/format';
 import type { Sale, Schemas } from '@/lib/schema';
-import { offersQuery } from '@/lib/sellerOffers';
 import { useCurrency } from '@/lib/session';
 import { MoveSeats } from '../seats/MoveSeats';
 import css from './orders.module.css';
@@ -26,8 +24,7 @@ export function TicketChanges({ sale, showId, isResale, onExchange }: Props): Re
   const offersGiftCard = useGiftCardSettings().data?.onSale === true;
   const [returned, setReturned] = useState<Schemas['Return']>();
   const hasTickets = sale.items.some(isValid);
-  const hasBaskets = useQuery(offersQuery(sale.sellerId)).data?.baskets === true;
-  const mayGiveBack = hasBaskets && hasTickets && !isResale && !sale.showCancelled;
+  const mayGiveBack = hasTickets && !isResale && !sale.showCancelled;
   const closing =
     (close: () => void) =>
     (result: Schemas['Return']): void => {

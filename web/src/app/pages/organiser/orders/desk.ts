@@ -7,10 +7,8 @@ import { keys } from '@/lib/keys';
 import type { Schemas } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
 
-// The schema also describes an older release's responses, which lack these two fields.
-export type Found = Schemas['FoundOrder'] &
-  Required<Pick<Schemas['FoundOrder'], 'orderNumber' | 'standing'>>;
-export type People = Omit<Schemas['OrderPeople'], 'order'> & { order: Found };
+export type Found = Schemas['FoundOrder'];
+export type People = Schemas['OrderPeople'];
 export type Standing = Schemas['OrderStanding'];
 
 export interface Desk {
