@@ -279,7 +279,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, required: [email], properties: {email: {type: string}}}
+            schema: {type: object, required: [email], properties: {email: {type: string, maxLength: 254}}}
             example: {email: ada@example.com}
       responses:
         '202':
@@ -660,7 +660,7 @@ paths:
               required: [query, reason]
               properties:
                 query: {type: string}
-                reason: {type: string}
+                reason: {type: string, maxLength: 1000}
             example: {query: ada@example.com, reason: Reported as fraud}
       responses:
         '200':
@@ -696,7 +696,7 @@ paths:
               type: object
               required: [reason]
               properties:
-                reason: {type: string}
+                reason: {type: string, maxLength: 1000}
             example: {reason: Reported as fraud}
       responses:
         '200':
@@ -729,7 +729,7 @@ paths:
               type: object
               required: [reason]
               properties:
-                reason: {type: string}
+                reason: {type: string, maxLength: 1000}
             example: {reason: Reported as fraud}
       responses:
         '200':
@@ -772,7 +772,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, required: [email, reason], properties: {email: {type: string}, reason: {type: string}}}
+            schema: {type: object, required: [email, reason], properties: {email: {type: string, maxLength: 254}, reason: {type: string, maxLength: 1000}}}
             example: {email: ann@example.com, reason: Covers the holidays}
       responses:
         '204':
@@ -799,7 +799,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, required: [reason], properties: {reason: {type: string}}}
+            schema: {type: object, required: [reason], properties: {reason: {type: string, maxLength: 1000}}}
             example: {reason: Has left the theatre}
       responses:
         '204':
@@ -827,7 +827,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, required: [reason], properties: {reason: {type: string}}}
+            schema: {type: object, required: [reason], properties: {reason: {type: string, maxLength: 1000}}}
             example: {reason: Showed an identity card at the box office}
       responses:
         '204':
@@ -858,7 +858,7 @@ paths:
               type: object
               required: [reason]
               properties:
-                reason: {type: string}
+                reason: {type: string, maxLength: 1000}
             example: {reason: Asked for by letter}
       responses:
         '200':
@@ -894,7 +894,7 @@ paths:
               type: object
               required: [reason]
               properties:
-                reason: {type: string}
+                reason: {type: string, maxLength: 1000}
             example: {reason: Reported as fraud}
       responses:
         '204':
@@ -927,7 +927,7 @@ paths:
               type: object
               required: [reason]
               properties:
-                reason: {type: string}
+                reason: {type: string, maxLength: 1000}
             example: {reason: Reported as fraud}
       responses:
         '204':
@@ -1283,22 +1283,23 @@ paths:
               type: object
               properties:
                 ticketId: {$ref: '#/components/schemas/Id'}
-                ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+                ticketIds: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}
                 termsVersion: {allOf: [{$ref: '#/components/schemas/Id'}], description: "The terms that the buyer accepts, from GET /api/shop. Only for a show's own places; other orders take it with the payment."}
                 showId: {$ref: '#/components/schemas/Id'}
-                code: {type: string, description: 'A code of the seller. It needs `ticketIds` or `items`, and does not apply to resales.'}
-                extras: {type: array, items: {$ref: '#/components/schemas/WantedExtra'}}
+                code: {type: string, maxLength: 80, description: 'A code of the seller. It needs `ticketIds` or `items`, and does not apply to resales.'}
+                extras: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/WantedExtra'}}
                 answers: {$ref: '#/components/schemas/GivenAnswers'}
-                ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}
+                ticketAnswers: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}
                 payLater: {type: boolean, description: 'Reserve now and pay later, if the show allows it. It needs a confirmed account.'}
                 exchange: {$ref: '#/components/schemas/Exchange'}
                 invoice: {type: boolean, description: 'With `payLater`: issue the invoice at once, to the address in the next four fields.'}
-                name: {type: string}
-                address: {type: string}
-                taxId: {type: string}
+                name: {type: string, maxLength: 200}
+                address: {type: string, maxLength: 300}
+                taxId: {type: string, maxLength: 50}
                 country: {type: string, description: 'Of the address, as a code of two letters (ISO 3166-1).'}
                 items:
                   type: array
+                  maxItems: 100
                   items:
                     type: object
                     description: Has either `quantity`, which needs `showId`, or `ticketIds`.
@@ -1306,7 +1307,7 @@ paths:
                       category: {type: string}
                       quantity: {type: integer, minimum: 0, maximum: 100}
                       together: {type: boolean, description: False lets the party be split.}
-                      ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
+                      ticketIds: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}
             example: {ticketId: 65a1f0c2b3d4e5f60718293b}
       responses:
         '201':
@@ -1455,7 +1456,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, properties: {reason: {type: string}}}
+            schema: {type: object, properties: {reason: {type: string, maxLength: 1000}}}
       responses:
         '204': {description: 'Cancelled, now or earlier.'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -1841,7 +1842,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, required: [name, email], properties: {name: {type: string}, email: {type: string}, address: {type: string}, taxId: {type: string}, country: {type: string}, showId: {$ref: '#/components/schemas/Id'}, items: {type: array, items: {type: object, properties: {category: {type: string}, quantity: {type: integer}, together: {type: boolean}, ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}}}}, ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}, code: {type: string}, extras: {type: array, items: {$ref: '#/components/schemas/WantedExtra'}}, answers: {$ref: '#/components/schemas/GivenAnswers'}, ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}, termsVersion: {$ref: '#/components/schemas/Id'}, exchange: {$ref: '#/components/schemas/Exchange'}}}
+            schema: {type: object, required: [name, email], properties: {name: {type: string, maxLength: 200}, email: {type: string, maxLength: 254}, address: {type: string, maxLength: 300}, taxId: {type: string, maxLength: 50}, country: {type: string}, showId: {$ref: '#/components/schemas/Id'}, items: {type: array, maxItems: 100, items: {type: object, properties: {category: {type: string}, quantity: {type: integer, minimum: 0, maximum: 100}, together: {type: boolean}, ticketIds: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}}}}, ticketIds: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}, code: {type: string, maxLength: 80}, extras: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/WantedExtra'}}, answers: {$ref: '#/components/schemas/GivenAnswers'}, ticketAnswers: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}, termsVersion: {$ref: '#/components/schemas/Id'}, exchange: {$ref: '#/components/schemas/Exchange'}}}
             example: {showId: 6650a1b2c3d4e5f601234567, items: [{category: Adult, quantity: 2}], name: A. Buyer, email: buyer@example.com}
       responses:
         '201':
@@ -1904,7 +1905,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, required: [email], properties: {email: {type: string}, reason: {type: string}}}
+            schema: {type: object, required: [email], properties: {email: {type: string, maxLength: 254}, reason: {type: string, maxLength: 1000}}}
             example: {email: buyer@example.com}
       responses:
         '200':
@@ -1957,7 +1958,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, properties: {reason: {type: string}}}
+            schema: {type: object, properties: {reason: {type: string, maxLength: 1000}}}
             example: {}
       responses:
         '202':
@@ -1985,7 +1986,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, required: [text, reason], properties: {text: {type: string}, showId: {$ref: '#/components/schemas/Id'}, reason: {type: string}}}
+            schema: {type: object, required: [text, reason], properties: {text: {type: string, maxLength: 300}, showId: {$ref: '#/components/schemas/Id'}, reason: {type: string, maxLength: 1000}}}
             example: {text: K7Q2-M9XD, reason: The buyer called}
       responses:
         '200':
@@ -2015,7 +2016,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, required: [ticketIds], properties: {ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}, email: {type: string}}}
+            schema: {type: object, required: [ticketIds], properties: {ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}, email: {type: string, maxLength: 254}}}
             example: {ticketIds: [6650a1b2c3d4e5f601234567], email: friend@example.com}
       responses:
         '201':
@@ -2121,7 +2122,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, required: [email], properties: {email: {type: string}, password: {type: string}, secondFactor: {$ref: '#/components/schemas/SecondFactorCode'}}}
+            schema: {type: object, required: [email], properties: {email: {type: string, maxLength: 254}, password: {type: string}, secondFactor: {$ref: '#/components/schemas/SecondFactorCode'}}}
             example: {email: new@example.com, password: correct horse}
       responses:
         '202':
@@ -2253,7 +2254,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, properties: {name: {type: string, maxLength: 60}, colour: {type: string}, email: {type: string}, phone: {type: string, maxLength: 60}}}
+            schema: {type: object, properties: {name: {type: string, maxLength: 60}, colour: {type: string, maxLength: 60}, email: {type: string, maxLength: 254}, phone: {type: string, maxLength: 60}}}
             example: {name: Town Theatre, colour: '#0b6e4f'}
       responses:
         '200':
@@ -3049,7 +3050,7 @@ paths:
       requestBody:
         content:
           application/json:
-            schema: {type: object, properties: {reason: {type: string}}}
+            schema: {type: object, properties: {reason: {type: string, maxLength: 1000}}}
       responses:
         '200':
           description: Done. A repeat changes nothing.
@@ -3777,7 +3778,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, required: [reason], properties: {reason: {type: string}, name: {type: string}}}
+            schema: {type: object, required: [reason], properties: {reason: {type: string, maxLength: 1000}, name: {type: string}}}
       responses:
         '200':
           description: The organisation.
@@ -3807,7 +3808,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, required: [email, reason], properties: {email: {type: string}, reason: {type: string}}}
+            schema: {type: object, required: [email, reason], properties: {email: {type: string, maxLength: 254}, reason: {type: string, maxLength: 1000}}}
             example: {email: ada@example.com, reason: The account of the owner was stolen}
       responses:
         '200':
@@ -3836,7 +3837,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, required: [reason], properties: {reason: {type: string}}}
+            schema: {type: object, required: [reason], properties: {reason: {type: string, maxLength: 1000}}}
       responses:
         '200':
           description: The organisation.
@@ -3865,7 +3866,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, required: [reason], properties: {reason: {type: string}}}
+            schema: {type: object, required: [reason], properties: {reason: {type: string, maxLength: 1000}}}
       responses:
         '200':
           description: The organisation.
@@ -4542,7 +4543,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, required: [code], properties: {code: {type: string}}}
+            schema: {type: object, required: [code], properties: {code: {type: string, maxLength: 80}}}
       responses:
         '200':
           description: The show, with `code`, the hidden categories that it opens, and `codePrice`.
@@ -4761,7 +4762,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: {type: object, properties: {answers: {$ref: '#/components/schemas/GivenAnswers'}, ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}}}
+            schema: {type: object, properties: {answers: {$ref: '#/components/schemas/GivenAnswers'}, ticketAnswers: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}}}
       responses:
         '200':
           description: The sale.
@@ -7240,7 +7241,7 @@ paths:
             schema:
               type: object
               required: [address]
-              properties: {address: {type: string, example: '10.0.0.4:4100'}}
+              properties: {address: {type: string, minLength: 1, maxLength: 300, example: '10.0.0.4:4100'}}
       responses:
         '200': {$ref: '#/components/responses/NodeChanged'}
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -8649,15 +8650,15 @@ components:
         code: {type: string, maxLength: 40, description: 'At least four characters. Case, accents, blanks and dashes are ignored. Without it, the shop makes one up.'}
         showId: {type: [string, 'null'], description: 'Without this and `productionId`, it is for all shows of the seller.'}
         productionId: {type: [string, 'null']}
-        percentOff: {type: [integer, string, 'null']}
+        percentOff: {type: [integer, string, 'null'], minimum: 1, maximum: 100}
         amountOff: {type: [number, string, 'null'], description: Off each ticket.}
-        categories: {type: array, items: {type: string}, description: 'Where it applies. It opens the hidden ones among them. Empty means all public categories.'}
+        categories: {type: array, maxItems: 100, items: {type: string}, description: 'Where it applies. It opens the hidden ones among them. Empty means all public categories.'}
         presale: {type: boolean, description: It can order before the sale opens.}
         validFrom: {type: [string, 'null'], description: 'Local time such as 2027-06-14T19:30.'}
         validUntil: {type: [string, 'null']}
         timeZone: {type: string, description: Of these two times. By default the seller's zone.}
-        maxUses: {type: [integer, string, 'null'], description: One order is one use. It cannot be added later.}
-        maxTickets: {type: [integer, string, 'null'], description: Per order.}
+        maxUses: {type: [integer, string, 'null'], minimum: 1, maximum: 1000000000, description: One order is one use. It cannot be added later.}
+        maxTickets: {type: [integer, string, 'null'], minimum: 1, maximum: 100, description: Per order.}
         active: {type: boolean}
     Code:
       type: object
@@ -8684,7 +8685,7 @@ components:
       type: object
       properties:
         name: {type: string, maxLength: 200}
-        email: {type: string}
+        email: {type: string, maxLength: 254}
         address: {type: string, maxLength: 300, description: 'The postal address, in at most six lines.'}
         taxId: {type: string, maxLength: 50}
         country: {type: string, description: 'Of the address, as a code of two letters (ISO 3166-1).'}
@@ -8693,18 +8694,18 @@ components:
       required: [payment]
       properties:
         showId: {$ref: '#/components/schemas/Id'}
-        ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
-        items: {type: array, description: As in an order., items: {type: object, properties: {category: {type: string}, quantity: {type: integer}, together: {type: boolean}, ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}}}}
+        ticketIds: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}
+        items: {type: array, maxItems: 100, description: As in an order., items: {type: object, properties: {category: {type: string}, quantity: {type: integer, minimum: 0, maximum: 100}, together: {type: boolean}, ticketIds: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}}}}
         payment: {type: string, enum: [cash, terminal, complimentary, later, basket], description: '`later` makes a reservation. `basket` leaves the order for POST /api/baskets, and an exchange needs it.'}
-        code: {type: string}
+        code: {type: string, maxLength: 80}
         name: {type: string, maxLength: 200}
-        email: {type: string}
+        email: {type: string, maxLength: 254}
         address: {type: string, maxLength: 300, description: 'The postal address, in at most six lines.'}
         taxId: {type: string, maxLength: 50}
         country: {type: string, description: 'Of the address, as a code of two letters (ISO 3166-1).'}
-        extras: {type: array, items: {$ref: '#/components/schemas/WantedExtra'}}
+        extras: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/WantedExtra'}}
         answers: {$ref: '#/components/schemas/GivenAnswers'}
-        ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}
+        ticketAnswers: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/GivenAnswers'}, description: 'One for each ticket, in the order of the request.'}
         payBy: {type: string, description: 'With `later`: a local date or time. By default in two weeks, or at the start of the show.'}
         invoice: {type: boolean, description: 'With `later`: issue the invoice before the payment.'}
         exchange: {$ref: '#/components/schemas/Exchange'}
@@ -8743,9 +8744,9 @@ components:
       properties:
         orderId: {$ref: '#/components/schemas/Id'}
         ticketIds: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}
-        token: {type: string, description: "The old order's token, for a guest."}
+        token: {type: string, maxLength: 512, description: "The old order's token, for a guest."}
         waiveFee: {type: boolean, description: Only for the box office.}
-    GiftCardCode: {type: string, description: 'Case, blanks and dashes do not matter.', examples: [ABCD-EFGH-JKMN-PQRS]}
+    GiftCardCode: {type: string, maxLength: 80, description: 'Case, blanks and dashes do not matter.', examples: [ABCD-EFGH-JKMN-PQRS]}
     BasketForm:
       type: object
       required: [orders]
@@ -8759,7 +8760,7 @@ components:
             required: [id]
             properties:
               id: {$ref: '#/components/schemas/Id'}
-              token: {type: string, description: "The order's token, for a guest."}
+              token: {type: string, maxLength: 512, description: "The order's token, for a guest."}
         giftCards:
           type: array
           maxItems: 5
@@ -8848,11 +8849,11 @@ components:
       type: object
       required: [name, showIds, prices]
       properties:
-        name: {type: string}
-        description: {type: string}
+        name: {type: string, maxLength: 200}
+        description: {type: string, maxLength: 2000}
         onSale: {type: boolean, description: By default true. False leaves the season to the box office and to renewals.}
         showIds: {type: array, minItems: 2, maxItems: 30, items: {$ref: '#/components/schemas/Id'}, description: 'Published shows with the same seating plan, or with none.'}
-        prices: {type: array, minItems: 1, items: {type: object, required: [category, price], properties: {category: {type: string}, price: {type: [number, string]}}}}
+        prices: {type: array, minItems: 1, maxItems: 100, items: {type: object, required: [category, price], properties: {category: {type: string}, price: {type: [number, string]}}}}
     Season:
       type: object
       required: [id, sellerId, name, description, onSale, showIds, prices]
@@ -8913,26 +8914,27 @@ components:
       properties:
         items:
           type: array
+          maxItems: 100
           items:
             type: object
             description: Has either `quantity`, or `ticketIds` of the season's `planShowId`.
             required: [category]
             properties:
               category: {type: string}
-              quantity: {type: integer}
+              quantity: {type: integer, minimum: 0, maximum: 100}
               together: {type: boolean}
-              ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}}
-        name: {type: string, description: 'A guest must give this and `email`. An account gives neither.'}
-        email: {type: string}
-        address: {type: string}
-        taxId: {type: string}
+              ticketIds: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Id'}}
+        name: {type: string, maxLength: 200, description: 'A guest must give this and `email`. An account gives neither.'}
+        email: {type: string, maxLength: 254}
+        address: {type: string, maxLength: 300}
+        taxId: {type: string, maxLength: 50}
         country: {type: string}
         termsVersion: {$ref: '#/components/schemas/Id'}
         answers: {$ref: '#/components/schemas/GivenAnswers'}
-        ticketAnswers: {type: array, items: {$ref: '#/components/schemas/GivenAnswers'}}
-        ticketIds: {type: array, items: {$ref: '#/components/schemas/Id'}, description: Seats in their own categories.}
-        code: {type: string, description: Must be empty.}
-        extras: {type: array, items: {$ref: '#/components/schemas/WantedExtra'}, description: Must be empty.}
+        ticketAnswers: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/GivenAnswers'}}
+        ticketIds: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Id'}, description: Seats in their own categories.}
+        code: {type: string, maxLength: 80, description: Must be empty.}
+        extras: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/WantedExtra'}, description: Must be empty.}
         payLater: {type: boolean, description: Must be false.}
         payment: {type: string, enum: [basket], description: Makes it a sale of the box office.}
     SeasonOrder:
@@ -8979,12 +8981,12 @@ components:
       required: [amount]
       properties:
         amount: {type: [number, string], description: 'At most 10,000, or 1,000,000 in a currency without decimals.'}
-        name: {type: string, description: 'A guest must give this and `email`. An account gives neither.'}
-        email: {type: string}
-        address: {type: string}
-        taxId: {type: string}
+        name: {type: string, maxLength: 200, description: 'A guest must give this and `email`. An account gives neither.'}
+        email: {type: string, maxLength: 254}
+        address: {type: string, maxLength: 300}
+        taxId: {type: string, maxLength: 50}
         country: {type: string}
-        payment: {type: string, enum: [cash, terminal], description: 'Makes it a sale of the box office, which is paid at once.'}
+        payment: {type: string, enum: [cash, terminal, transfer], description: 'Makes it a sale of the box office, which is paid at once.'}
     GiftCardBalance:
       type: object
       required: [balance, currency, sellerId]
@@ -9225,22 +9227,22 @@ components:
       properties:
         name: {type: string}
         price: {type: [number, string], description: 'May be 0.'}
-        capacity: {type: [integer, string, 'null'], description: 'Makes it general admission.'}
+        capacity: {type: [integer, string, 'null'], minimum: 0, maximum: 250000, description: 'Makes it general admission.'}
         sharesWith: {type: string, description: 'The category whose places it sells.'}
         hidden: {type: boolean, description: 'Only the box office and buyers with a code for it can order it. If an edit leaves it out, it stays.'}
         formerName: {type: string, description: 'In an edit, the name that the category has had so far.'}
         saleOpensAt: {type: [string, 'null'], description: 'A local time within the sale of the show. The box office ignores it.'}
         saleClosesAt: {type: [string, 'null']}
         entry: {type: [string, 'null'], enum: [once, daily, window, null]}
-        entryMinutesBefore: {type: [integer, string, 'null'], description: 'With `window`: how long before the start it admits. At most 1440.'}
-        entryMinutesAfter: {type: [integer, string, 'null'], description: Likewise after the start.}
+        entryMinutesBefore: {type: [integer, string, 'null'], minimum: 0, maximum: 1440, description: 'With `window`: how long before the start it admits.'}
+        entryMinutesAfter: {type: [integer, string, 'null'], minimum: 0, maximum: 1440, description: Likewise after the start.}
     ExtraForm:
       type: object
       required: [name]
       properties:
         name: {type: string}
         price: {type: [number, string], description: 'Required, except for a donation, where it is the suggested amount.'}
-        capacity: {type: [integer, string, 'null'], description: 'Its quota, by default and at most 30000.'}
+        capacity: {type: [integer, string, 'null'], minimum: 0, maximum: 30000, description: 'Its quota. By default the maximum.'}
         taxRate: {type: [number, string, 'null'], description: By default that of the show.}
         donation: {type: boolean, description: The buyer chooses its amount. It has no tax.}
         hidden: {type: boolean}
@@ -9283,7 +9285,7 @@ components:
       required: [name]
       properties:
         name: {type: string}
-        quantity: {type: [integer, string], description: By default 1.}
+        quantity: {type: [integer, string], minimum: 0, maximum: 149, description: By default 1.}
         amount: {type: [number, string], description: For a donation.}
     OrderedExtra:
       type: object
@@ -9358,21 +9360,21 @@ components:
       type: object
       properties:
         title: {type: string}
-        description: {type: string}
-        venue: {type: string}
-        address: {type: string}
-        organizer: {type: string}
+        description: {type: string, maxLength: 5000}
+        venue: {type: string, maxLength: 200}
+        address: {type: string, maxLength: 200}
+        organizer: {type: string, maxLength: 200}
         timeZone: {type: string, description: 'An IANA name.'}
         startsAt: {type: string, description: 'Local time such as 2027-06-14T19:30. One that occurs twice needs its UTC offset.'}
         doorsAt: {type: [string, 'null'], description: 'Not after the start. If an edit leaves it out, it moves with the start.'}
         endsAt: {type: [string, 'null'], description: 'By default three hours after the start. If an edit leaves it out, it moves with the start.'}
         saleOpensAt: {type: [string, 'null'], description: 'By default on publication.'}
         saleClosesAt: {type: [string, 'null'], description: 'By default at the start.'}
-        limitPerBuyer: {type: [integer, string, 'null']}
+        limitPerBuyer: {type: [integer, string, 'null'], minimum: 1, maximum: 250000}
         waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once. True means 500.'}
         needsAccount: {type: boolean, description: Only accounts with a confirmed address can buy.}
-        offerMinutes: {type: [integer, string, 'null'], description: 'How long a waiting-list offer lasts. By default a day.'}
-        resaleCapPercent: {type: [integer, string, 'null'], description: 'Of the original price. 0 forbids resale.'}
+        offerMinutes: {type: [integer, string, 'null'], minimum: 1, maximum: 10080, description: 'How long a waiting-list offer lasts. By default a day.'}
+        resaleCapPercent: {type: [integer, string, 'null'], minimum: 0, maximum: 1000, description: 'Of the original price. 0 forbids resale.'}
         returnHoursBefore: {type: [integer, string, 'null'], minimum: 0, maximum: 8760, description: 'Buyers may return unused tickets until so many hours before the start. Null forbids that.'}
         returnFee: {type: [number, string, 'null'], description: 'What the seller keeps of each returned ticket. It needs `returnHoursBefore`.'}
         exchangeHoursBefore: {type: [integer, string, 'null'], minimum: 0, maximum: 8760, description: 'Buyers may exchange unused tickets until so many hours before the start. Null forbids that.'}
@@ -9381,11 +9383,11 @@ components:
         taxIncluded: {type: boolean, description: 'By default true. False adds the tax to price and fee.'}
         bookingFee: {type: [number, string, 'null'], description: 'For each ticket that is not free. It belongs to the seller.'}
         feeIncluded: {type: boolean, description: 'By default false, which adds the fee to the price.'}
-        categories: {type: array, items: {$ref: '#/components/schemas/CategoryForm'}}
-        extras: {type: array, items: {$ref: '#/components/schemas/ExtraForm'}}
-        questions: {type: array, items: {$ref: '#/components/schemas/QuestionForm'}}
-        payLaterDays: {type: [integer, string, 'null'], description: 'Buyers with a confirmed address may pay within so many days, from 1 to 90. Not with payouts.'}
-        payLaterPlaces: {type: [integer, string, 'null'], description: How many tickets may be reserved in that way at a time.}
+        categories: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/CategoryForm'}}
+        extras: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/ExtraForm'}}
+        questions: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/QuestionForm'}}
+        payLaterDays: {type: [integer, string, 'null'], minimum: 1, maximum: 90, description: 'Buyers with a confirmed address may pay within so many days. Not with payouts.'}
+        payLaterPlaces: {type: [integer, string, 'null'], minimum: 1, maximum: 250000, description: How many tickets may be reserved in that way at a time.}
         resaleFee: {type: [number, string, 'null'], description: What the seller keeps from the refund for a resale. Not with payouts.}
         addressAbove: {type: [number, string, 'null'], description: A larger order is asked for an invoice address.}
     ShowCategory:
@@ -9514,21 +9516,21 @@ components:
       description: A new production needs `title`, `venue` and `dates`, and `timeZone` if the seller has no zone yet. In an edit, absent fields keep their values.
       properties:
         dates: {type: array, minItems: 1, maxItems: 366, items: {type: string}, description: 'Local start times, such as `2027-06-14T19:30`. An edit ignores them.'}
-        doorsMinutesBefore: {type: [integer, 'null']}
-        durationMinutes: {type: [integer, 'null']}
-        saleClosesMinutesBefore: {type: [integer, 'null']}
+        doorsMinutesBefore: {type: [integer, 'null'], minimum: 0, maximum: 43200}
+        durationMinutes: {type: [integer, 'null'], minimum: 1, maximum: 43200}
+        saleClosesMinutesBefore: {type: [integer, 'null'], minimum: 0, maximum: 43200}
         title: {type: string}
-        description: {type: string}
-        venue: {type: string}
-        address: {type: string}
-        organizer: {type: string}
+        description: {type: string, maxLength: 5000}
+        venue: {type: string, maxLength: 200}
+        address: {type: string, maxLength: 200}
+        organizer: {type: string, maxLength: 200}
         timeZone: {type: string, description: 'An IANA name.'}
         saleOpensAt: {type: [string, 'null'], description: 'By default on publication.'}
-        limitPerBuyer: {type: [integer, string, 'null']}
+        limitPerBuyer: {type: [integer, string, 'null'], minimum: 1, maximum: 250000}
         waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once. True means 500.'}
         needsAccount: {type: boolean, description: Only accounts with a confirmed address can buy.}
-        offerMinutes: {type: [integer, string, 'null'], description: 'How long a waiting-list offer lasts. By default a day.'}
-        resaleCapPercent: {type: [integer, string, 'null'], description: 'Of the original price. 0 forbids resale.'}
+        offerMinutes: {type: [integer, string, 'null'], minimum: 1, maximum: 10080, description: 'How long a waiting-list offer lasts. By default a day.'}
+        resaleCapPercent: {type: [integer, string, 'null'], minimum: 0, maximum: 1000, description: 'Of the original price. 0 forbids resale.'}
         returnHoursBefore: {type: [integer, string, 'null'], minimum: 0, maximum: 8760, description: 'Buyers may return unused tickets until so many hours before the start. Null forbids that.'}
         returnFee: {type: [number, string, 'null'], description: 'What the seller keeps of each returned ticket. It needs `returnHoursBefore`.'}
         exchangeHoursBefore: {type: [integer, string, 'null'], minimum: 0, maximum: 8760, description: 'Buyers may exchange unused tickets until so many hours before the start. Null forbids that.'}
@@ -9537,11 +9539,11 @@ components:
         taxIncluded: {type: boolean, description: 'By default true. False adds the tax to price and fee.'}
         bookingFee: {type: [number, string, 'null'], description: 'For each ticket that is not free. It belongs to the seller.'}
         feeIncluded: {type: boolean, description: 'By default false, which adds the fee to the price.'}
-        categories: {type: array, items: {$ref: '#/components/schemas/CategoryForm'}}
-        extras: {type: array, items: {$ref: '#/components/schemas/ExtraForm'}}
-        questions: {type: array, items: {$ref: '#/components/schemas/QuestionForm'}}
-        payLaterDays: {type: [integer, string, 'null'], description: 'Buyers with a confirmed address may pay within so many days, from 1 to 90. Not with payouts.'}
-        payLaterPlaces: {type: [integer, string, 'null'], description: How many tickets may be reserved in that way at a time.}
+        categories: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/CategoryForm'}}
+        extras: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/ExtraForm'}}
+        questions: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/QuestionForm'}}
+        payLaterDays: {type: [integer, string, 'null'], minimum: 1, maximum: 90, description: 'Buyers with a confirmed address may pay within so many days. Not with payouts.'}
+        payLaterPlaces: {type: [integer, string, 'null'], minimum: 1, maximum: 250000, description: How many tickets may be reserved in that way at a time.}
         resaleFee: {type: [number, string, 'null'], description: What the seller keeps from the refund for a resale. Not with payouts.}
         addressAbove: {type: [number, string, 'null'], description: A larger order is asked for an invoice address.}
     ProductionStatus: {type: string, enum: [draft, published, stopped, cancelled], description: What was last asked for all dates.}
@@ -10353,7 +10355,7 @@ components:
       properties:
         service: {$ref: '#/components/schemas/Name'}
         subjects: {type: array, minItems: 1, maxItems: 16, items: {$ref: '#/components/schemas/SubjectPattern'}, description: Subjects the token may read. Defaults to all.}
-        scopes: {type: array, minItems: 1, uniqueItems: true, items: {type: string, enum: [subscriptions, events, cluster]}, description: "`subscriptions` (the default): use subscriptions. `events`: read `GET /api/events`, including all orders and payments. `cluster`: inspect and change the cluster."}
+        scopes: {type: array, minItems: 1, maxItems: 3, uniqueItems: true, items: {type: string, enum: [subscriptions, events, cluster]}, description: "`subscriptions` (the default): use subscriptions. `events`: read `GET /api/events`, including all orders and payments. `cluster`: inspect and change the cluster."}
         expiresInMs: {type: integer, format: int64, minimum: 1000, maximum: 315360000000, default: 7776000000}
     ServiceToken:
       type: object

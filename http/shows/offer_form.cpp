@@ -203,6 +203,15 @@ std::optional<std::string> parse_option(const JsonValue& value) {
 
 using enum Question::Kind;
 
+// Only a choice has them.
+void read_options(const FormField& field, Question& question) {
+  if (question.kind != choice) return;
+  const Phrase cause = phrase("must be 1 to {0} different texts of at most {1} characters",
+                              Question::options_max, Question::option_length_max);
+  as::Values<std::string>{{1, Question::options_max, cause}, parse_option}.read(field,
+                                                                                question.options);
+}
+
 const Form<Question> question_form{
     std::nullopt,
     {{"text", phrase("The question"), as::Line{Question::text_length_max}, &Question::text},
@@ -224,14 +233,8 @@ const Form<Question> question_form{
        if (question.kind == consent && question.is_required)
          form["required"].refuse(phrase("A consent"), phrase("cannot be required"));
      },
-     Form<Question>::Row{"options", phrase("The options"),
-                         as::Values<std::string>{
-                             {1, Question::options_max,
-                              phrase("must be 1 to {0} different texts of at most {1} characters",
-                                     Question::options_max, Question::option_length_max)},
-                             parse_option},
-                         &Question::options}
-         .when([](const Question& question) { return question.kind == choice; })}};
+     {"options", phrase("The options"),
+      as::described(FieldShape::Type::list, {}, Question::options_max), read_options}}};
 
 void set_questions(ShowDraft& show, const Items& items) {
   std::vector<Question> questions;

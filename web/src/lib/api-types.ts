@@ -5470,7 +5470,7 @@ export interface components {
         };
         Sale: {
             orderId: components["schemas"]["Id"];
-            orderNumber?: components["schemas"]["OrderNumber"];
+            orderNumber: components["schemas"]["OrderNumber"];
             orderStatus: components["schemas"]["OrderStatus"];
             /** Format: date-time */
             createdAt: string;
@@ -5928,7 +5928,7 @@ export interface components {
             freeSeats: string;
         };
         SellerOffers: {
-            /** @description Whether the shop can pay several orders at once. */
+            /** @description Always true. */
             baskets?: boolean;
             /** @description Whether a buyer may have a gift card of this seller. */
             takesGiftCards?: boolean;
@@ -6015,7 +6015,7 @@ export interface components {
              * @description Makes it a sale of the box office, which is paid at once.
              * @enum {string}
              */
-            payment?: "cash" | "terminal";
+            payment?: "cash" | "terminal" | "transfer";
         };
         GiftCardBalance: {
             /** @description Present if it was sold while the shop took test money. It cannot be spent in a live shop. */
@@ -6151,8 +6151,8 @@ export interface components {
         OrderStanding: "cancelled" | "unpaid" | "disputed" | "refund_due" | "charged_back" | "refunded" | "partly_refunded" | "no_tickets" | "paid";
         FoundOrder: {
             orderId: components["schemas"]["Id"];
-            orderNumber?: components["schemas"]["OrderNumber"];
-            standing?: components["schemas"]["OrderStanding"];
+            orderNumber: components["schemas"]["OrderNumber"];
+            standing: components["schemas"]["OrderStanding"];
             orderStatus: components["schemas"]["OrderStatus"];
             /** Format: date-time */
             createdAt: string;
@@ -6313,7 +6313,7 @@ export interface components {
             saleClosesAt?: string | null;
             /** @enum {string|null} */
             entry?: "once" | "daily" | "window" | null;
-            /** @description With `window`: how long before the start it admits. At most 1440. */
+            /** @description With `window`: how long before the start it admits. */
             entryMinutesBefore?: number | string | null;
             /** @description Likewise after the start. */
             entryMinutesAfter?: number | string | null;
@@ -6322,7 +6322,7 @@ export interface components {
             name: string;
             /** @description Required, except for a donation, where it is the suggested amount. */
             price?: number | string;
-            /** @description Its quota, by default and at most 30000. */
+            /** @description Its quota. By default the maximum. */
             capacity?: number | string | null;
             /** @description By default that of the show. */
             taxRate?: number | string | null;
@@ -6502,7 +6502,7 @@ export interface components {
             categories?: components["schemas"]["CategoryForm"][];
             extras?: components["schemas"]["ExtraForm"][];
             questions?: components["schemas"]["QuestionForm"][];
-            /** @description Buyers with a confirmed address may pay within so many days, from 1 to 90. Not with payouts. */
+            /** @description Buyers with a confirmed address may pay within so many days. Not with payouts. */
             payLaterDays?: number | string | null;
             /** @description How many tickets may be reserved in that way at a time. */
             payLaterPlaces?: number | string | null;
@@ -6708,7 +6708,7 @@ export interface components {
             categories?: components["schemas"]["CategoryForm"][];
             extras?: components["schemas"]["ExtraForm"][];
             questions?: components["schemas"]["QuestionForm"][];
-            /** @description Buyers with a confirmed address may pay within so many days, from 1 to 90. Not with payouts. */
+            /** @description Buyers with a confirmed address may pay within so many days. Not with payouts. */
             payLaterDays?: number | string | null;
             /** @description How many tickets may be reserved in that way at a time. */
             payLaterPlaces?: number | string | null;
