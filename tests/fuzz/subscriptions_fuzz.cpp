@@ -69,7 +69,7 @@ void check_url(const std::string& url) {
   demand(std::ranges::none_of(url, [](unsigned char c) { return c <= ' ' || c == 0x7f; }));
 }
 
-const Form<Subscription::Definition>& subscription_form() {
+const http::Form<Subscription::Definition>& subscription_form() {
   static const WebhookOptions webhooks;
   static const auto form = definition_form(limits, webhooks, {"ticket:*", "order:created"});
   return form;
