@@ -208,7 +208,7 @@ inline Offences libraries_out_of_place(const File& file) {
       {"toml++/", {"config"}, true},
       {"unicode/", {"base", "actors/market/language"}, true},
       {"jwt.h", {"tests"}, true},
-      {"yaml-cpp/", {"http/docs"}, true},
+      {"yaml-cpp/", {"http/docs", "tests/http"}, true},
       {"nlohmann/json.hpp",
        {"http", "actors/market/payments", "actors/market/language", "examples", "cli", "server",
         "tests", "bench"}},

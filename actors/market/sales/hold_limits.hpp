@@ -1,5 +1,5 @@
 // Checks the limits on what one buyer holds without paying (ShopRules), across shows, nodes and
-// restarts. Stored orders are read only if the count of tickets/buyer_limit.hpp exceeds a limit.
+// restarts. Stored orders are read only if the count of BuyerLimit exceeds a limit.
 #pragma once
 
 #include <cstdint>
