@@ -8516,7 +8516,7 @@ components:
         awaitsFunds: {type: boolean, description: Present while the shop's balance at the gateway is too low for it.}
     Sale:
       type: object
-      required: [orderId, orderNumber, orderStatus, createdAt, holdUntil, currency, test, items, total,
+      required: [orderId, orderStatus, createdAt, holdUntil, currency, test, items, total,
                  refunded, disputed, owed, payment, refunds, disputes]
       properties:
         orderId: {$ref: '#/components/schemas/Id'}
@@ -8543,6 +8543,7 @@ components:
               exchanged: {type: boolean, description: Present if it was given in exchange or returned through a basket.}
         showId: {$ref: '#/components/schemas/Id'}
         show: {$ref: '#/components/schemas/ShowFacts'}
+        resale: {type: boolean, description: Present if its ticket was bought from an earlier holder. It cannot be exchanged.}
         operatorRefunds: {type: boolean, description: Present for a resale that only the operator may refund.}
         total: {type: number}
         code: {type: string, description: The code that it used.}
@@ -9088,7 +9089,7 @@ components:
       enum: [cancelled, unpaid, disputed, refund_due, charged_back, refunded, partly_refunded, no_tickets, paid]
     FoundOrder:
       type: object
-      required: [orderId, orderNumber, orderStatus, standing, createdAt, title, buyer, resale]
+      required: [orderId, orderStatus, createdAt, title, buyer, resale]
       properties:
         orderId: {$ref: '#/components/schemas/Id'}
         orderNumber: {$ref: '#/components/schemas/OrderNumber'}
@@ -9259,7 +9260,7 @@ components:
         text: {type: string, maxLength: 200}
         perTicket: {type: boolean, description: A name is always asked for each ticket.}
         required: {type: boolean, description: A consent cannot be required.}
-        options: {type: array, maxItems: 20, items: {type: string}, description: For a choice.}
+        options: {type: array, maxItems: 20, items: {type: string}, description: 'A choice needs at least one. They differ, and have at most 60 characters each.'}
     Question:
       type: object
       required: [id, kind, text, perTicket, required]
@@ -9371,7 +9372,7 @@ components:
         saleOpensAt: {type: [string, 'null'], description: 'By default on publication.'}
         saleClosesAt: {type: [string, 'null'], description: 'By default at the start.'}
         limitPerBuyer: {type: [integer, string, 'null'], minimum: 1, maximum: 250000}
-        waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once. True means 500.'}
+        waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once, up to 250000. True means 500.'}
         needsAccount: {type: boolean, description: Only accounts with a confirmed address can buy.}
         offerMinutes: {type: [integer, string, 'null'], minimum: 1, maximum: 10080, description: 'How long a waiting-list offer lasts. By default a day.'}
         resaleCapPercent: {type: [integer, string, 'null'], minimum: 0, maximum: 1000, description: 'Of the original price. 0 forbids resale.'}
@@ -9527,7 +9528,7 @@ components:
         timeZone: {type: string, description: 'An IANA name.'}
         saleOpensAt: {type: [string, 'null'], description: 'By default on publication.'}
         limitPerBuyer: {type: [integer, string, 'null'], minimum: 1, maximum: 250000}
-        waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once. True means 500.'}
+        waitingRoom: {type: [integer, string, boolean, 'null'], description: 'How many may shop at once, up to 250000. True means 500.'}
         needsAccount: {type: boolean, description: Only accounts with a confirmed address can buy.}
         offerMinutes: {type: [integer, string, 'null'], minimum: 1, maximum: 10080, description: 'How long a waiting-list offer lasts. By default a day.'}
         resaleCapPercent: {type: [integer, string, 'null'], minimum: 0, maximum: 1000, description: 'Of the original price. 0 forbids resale.'}

@@ -101,11 +101,14 @@ struct Check {
         prefix + name));
   }
 
-  // A resource that is sent back has several read-only fields. One alone was meant to be stored.
+  // A read-only field was meant to be stored if it comes without the others that a resource has.
   void fields(const Body& body) {
     for (const JsonDocument::Unknown& each : body.document().unknown)
       unknown_field(each.prefix, each.name, *each.object);
     std::vector<std::string> read_only;
+    const auto described = std::ranges::count_if(body.shape().fields, [](const FieldShape& field) {
+      return field.is_extra && field.name != "reason";
+    });
     for (const FieldShape& field : body.shape().fields) {
       if (!field.is_extra || !body[field.name].is_given()) continue;
       if (field.name != "reason")
@@ -113,7 +116,7 @@ struct Check {
       else if (!takes_reason)
         unknown_field("", field.name, body.shape());
     }
-    if (!complaints.empty() || read_only.size() != 1) return;
+    if (!complaints.empty() || read_only.size() != 1 || (described == 1 && body.size() > 1)) return;
     if (const std::string& name = read_only.front(); name != "id" && name != "version")
       complaints.push_back(
           complaint_of(code::unknown_field, phrase("The field {0} is read-only", name), name));

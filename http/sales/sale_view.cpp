@@ -318,6 +318,7 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order,
   json.field("currency", currency.code).field("test", payment && payment->is_test());
   if (order.show) json.field("showId", order.show->id.hex());
   write_occasion(json, order.show_id(), shows);
+  if (order.resale) json.field("resale", true);
   if (order.resale && order.resale->by_payout) json.field("operatorRefunds", true);
   json.key("items").begin_array();
   for (const LineItem& item : order.items())

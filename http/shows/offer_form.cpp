@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cctype>
+#include <set>
 #include <utility>
 
 #include "actors/market/shows/local_time.hpp"
+#include "base/text.hpp"
 #include "http/core/field_types.hpp"
 #include "http/front/etag.hpp"
 #include "http/front/text.hpp"
@@ -163,14 +165,20 @@ const Form<OfferDraft> extra_form{
      window_form}};
 
 // The list replaces either the extras or the categories.
-void replace_offer(bool are_extras, ShowDraft& show, const Items& items) {
+void replace_offer(const FormField& list, ShowDraft& show, const Items& items) {
+  const bool are_extras = list.name() == "extras";
   std::vector<Show::Category> known, kept;
   for (Show::Category& each : show.offer)
     (each.extra.has_value() == are_extras ? known : kept).push_back(std::move(each));
+  std::set<std::string> names;
+  if (!are_extras || !list.sibling("categories").is_given())  // or they are compared there
+    for (const Show::Category& each : kept) names.insert(folded(each.name));
   std::vector<Show::Category> given;
   for (const FormField& item : items) {
     OfferDraft draft{{}, &show, &known};
     (are_extras ? extra_form : category_form).read(item, draft);
+    if (!draft.name.empty() && !names.insert(folded(draft.name)).second)
+      item["name"].refuse(phrase("The name"), phrase("appears twice"));
     given.push_back(static_cast<Show::Category&&>(draft));
   }
   show.offer = std::move(are_extras ? kept : given);
@@ -291,17 +299,12 @@ const Form<ShowDraft> offer_form = [] {
           show.address_above = field.is_blank() ? std::nullopt : std::optional{amount};
         }},
        move_windows,
-       {"extras", phrase("Extras"), as::Objects{extra_form, Show::extras_max},
-        [](ShowDraft& show, const Items& items) {
-          replace_offer(/*are_extras=*/true, show, items);
-        }},
+       {"extras", phrase("Extras"), as::Objects{extra_form, Show::extras_max}, replace_offer},
        {"categories", phrase("Categories"),
         as::List{0, Show::categories_max,
                  phrase("must be a list of at most {0}", Show::categories_max), as::optional,
                  &category_form},
-        [](ShowDraft& show, const Items& items) {
-          replace_offer(/*are_extras=*/false, show, items);
-        }}}};
+        replace_offer}}};
 }();
 
 }  // namespace usher::http

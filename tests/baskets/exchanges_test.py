@@ -225,8 +225,9 @@ class Money(TwoNights):
         self.buyer.pay(new)
         [ticket] = self.buyer.tickets(new)
         self.ann.resell(ticket, 35)
-        self.ben.buy(ticket["id"])
+        bought = self.ben.buy(ticket["id"])
         self.assert_paid(40)
+        self.assertIs(self.ben.does("GET", f"orders/{bought['orderId']}/payment")["resale"], True)
 
     def test_a_later_chargeback_of_the_old_charge_leaves_the_new_ticket_valid(self) -> None:
         old = self.buyer.pay_alone(self.buyer.hold(self.friday), "laterDispute")

@@ -63,9 +63,13 @@ class UnknownNames(Shop):
             "POST", "productions", title="Hamlet", venue="Hall", timeZone="UTC",
             dates=["2037-06-14T19:30"], categories=[{"name": "Floor", "price": 20, "capacity": 5}])
         code = self.seller.does("POST", "codes", code="SPRING", percentOff=10)
+        self.seller.does("PUT", "seller/invoice-details", name="Theatre", address="Bonn")
+        self.seller.does("PUT", "seller/bank-account", holder="Theatre",
+                         iban="DE89370400440532013000")
         for path in (f"shows/{self.show}", f"productions/{production['id']}", f"codes/{code['id']}",
                      f"tickets/{self.seller.sell()}", f"organisations/{self.seller.id}",
-                     "seller/gift-cards", "seller/sites"):
+                     "seller/gift-cards", "seller/sites", "seller/invoice-details",
+                     "seller/bank-account"):
             with self.subTest(path):
                 self.node.call("PUT", f"/api/{path}", self.seller.does("GET", path),
                                self.seller.headers, 200)
@@ -76,6 +80,22 @@ class UnknownNames(Shop):
     def test_a_read_only_field_alone_is_refused(self):
         self.assert_refused(self.seller.call("PUT", f"shows/{self.show}", capacity=9),
                             "unknown_field", "capacity", "read-only")
+        alone = self.seller.call("PUT", "seller/invoice-details", effectiveTimeZone="UTC")
+        self.assert_refused(alone, "unknown_field", "effectiveTimeZone", "read-only")
+
+    def test_a_name_that_appears_twice_is_an_error_at_its_field(self):
+        floor, box = ({"name": name, "price": 20, "capacity": 5} for name in ("Floor", "Box"))
+        show = self.seller.publish(categories=[floor, box], extras=[box | {"name": "Wine"}])
+        for edit, field in (
+                ({"categories": [floor, box | {"name": "FLOOR", "formerName": "Box"}]},
+                 "categories[1].name"),
+                ({"categories": [floor, box, box | {"name": "Wine"}]}, "categories[2].name"),
+                ({"extras": [box | {"name": "Wine"}] * 2}, "extras[1].name"),
+                ({"extras": [box]}, "extras[0].name"),
+                ({"extras": [floor], "categories": [floor, box]}, "categories[0].name")):
+            with self.subTest(field):
+                self.assert_refused(self.seller.call("PUT", f"shows/{show}", **edit),
+                                    "invalid_show", field, "appears twice")
 
 
 class FieldsThatDoNotApply(Shop):

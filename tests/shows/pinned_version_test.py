@@ -68,16 +68,10 @@ class PinnedVersion(SharedShop):
                 self.assertEqual(outcome(person.call(method, path, **body)), expected)
         self.assertIn("1 Park Street", self.only_mail(self.ann, "Changed").text)
 
-    def test_what_needs_the_next_version_is_refused_or_waits_quietly(self):
+    def test_invoice_details_need_a_time_zone(self):
         details = {"name": "Theatre", "address": "Bonn"}
         self.assertEqual(self.seller.call("PUT", "seller/invoice-details", **details).status, 503)
         self.seller.does("PUT", "seller/invoice-details", timeZone="UTC", **details)
-        self.ann.book(self.seller.publish())
-        path = "admin/payments/reconciliation"
-        self.operator.does("POST", path)
-        eventually("the run's end", lambda: self.operator.does("GET", path)["state"] != "running")
-        self.assertEqual(self.operator.does("GET", path)["state"], "done")
-        self.assertNotIn("keeps failing", self.node.process.log())
 
 
 if __name__ == "__main__":

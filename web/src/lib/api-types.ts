@@ -5470,7 +5470,7 @@ export interface components {
         };
         Sale: {
             orderId: components["schemas"]["Id"];
-            orderNumber: components["schemas"]["OrderNumber"];
+            orderNumber?: components["schemas"]["OrderNumber"];
             orderStatus: components["schemas"]["OrderStatus"];
             /** Format: date-time */
             createdAt: string;
@@ -5501,6 +5501,8 @@ export interface components {
             }[];
             showId?: components["schemas"]["Id"];
             show?: components["schemas"]["ShowFacts"];
+            /** @description Present if its ticket was bought from an earlier holder. It cannot be exchanged. */
+            resale?: boolean;
             /** @description Present for a resale that only the operator may refund. */
             operatorRefunds?: boolean;
             total: number;
@@ -6151,8 +6153,8 @@ export interface components {
         OrderStanding: "cancelled" | "unpaid" | "disputed" | "refund_due" | "charged_back" | "refunded" | "partly_refunded" | "no_tickets" | "paid";
         FoundOrder: {
             orderId: components["schemas"]["Id"];
-            orderNumber: components["schemas"]["OrderNumber"];
-            standing: components["schemas"]["OrderStanding"];
+            orderNumber?: components["schemas"]["OrderNumber"];
+            standing?: components["schemas"]["OrderStanding"];
             orderStatus: components["schemas"]["OrderStatus"];
             /** Format: date-time */
             createdAt: string;
@@ -6345,7 +6347,7 @@ export interface components {
             perTicket?: boolean;
             /** @description A consent cannot be required. */
             required?: boolean;
-            /** @description For a choice. */
+            /** @description A choice needs at least one. They differ, and have at most 60 characters each. */
             options?: string[];
         };
         Question: {
@@ -6475,7 +6477,7 @@ export interface components {
             /** @description By default at the start. */
             saleClosesAt?: string | null;
             limitPerBuyer?: number | string | null;
-            /** @description How many may shop at once. True means 500. */
+            /** @description How many may shop at once, up to 250000. True means 500. */
             waitingRoom?: number | string | boolean | null;
             /** @description Only accounts with a confirmed address can buy. */
             needsAccount?: boolean;
@@ -6681,7 +6683,7 @@ export interface components {
             /** @description By default on publication. */
             saleOpensAt?: string | null;
             limitPerBuyer?: number | string | null;
-            /** @description How many may shop at once. True means 500. */
+            /** @description How many may shop at once, up to 250000. True means 500. */
             waitingRoom?: number | string | boolean | null;
             /** @description Only accounts with a confirmed address can buy. */
             needsAccount?: boolean;

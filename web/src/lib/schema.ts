@@ -10,7 +10,8 @@ export type OrderStatus = Schemas['OrderStatus'];
 export type TicketHistoryEntry = Schemas['TicketHistoryEntry'];
 export type OrderHistoryEntry = Schemas['OrderHistoryEntry'];
 export type Payment = Schemas['Payment'];
-export type Sale = Schemas['Sale'];
+// The schema also describes an older release's responses, which have no order number.
+export type Sale = Schemas['Sale'] & { orderNumber: string };
 export type Pass = Schemas['Pass'];
 export type DoorTicket = Schemas['DoorTicket'];
 export type StaffLink = Schemas['StaffLink'];

@@ -21,7 +21,7 @@ async function openOrder(role: Role, over: Partial<Sale> = {}, tickets?: Order['
 test('the box office refunds its own sale at the counter, and corrects its contact', async () => {
   const { server, user, sale, path } = await openOrder('box_office', { taxRate: 7, tax: 1.44 });
   await button('Move to other seats…');
-  expect(actions()).toEqual(['Move to other seats…', 'Refund…', 'Refund an amount…', 'Correct the contact…', 'Erase the contact…', 'Send the tickets again…']);
+  expect(actions()).toEqual(['Move to other seats…', 'Exchange for other tickets…', 'Refund…', 'Refund an amount…', 'Correct the contact…', 'Erase the contact…', 'Send the tickets again…']);
   expect(screen.getByRole('main')).toHaveTextContent(/Box officeCashIncluded tax \(7%\)\$1\.44.*Name<b>Kim<\/b>/);
   await user.click(await button('Refund…'));
   await screen.findByText(/^Pay the money back at the counter/);
@@ -84,7 +84,7 @@ test('an order’s mail includes that of the basket which paid it', async () => 
 test('the box office can move an online buyer, but cannot refund or print the order', async () => {
   const { server, user, path } = await openOrder('box_office', { boxOffice: undefined });
   await user.click(await button('Move to other seats…'));
-  expect([actions(), screen.queryByRole('link', { name: 'Print tickets' })]).toEqual([['Move to other seats…', 'Send the tickets again…'], null]);
+  expect([actions(), screen.queryByRole('link', { name: 'Print tickets' })]).toEqual([['Move to other seats…', 'Exchange for other tickets…', 'Send the tickets again…'], null]);
   expect(await button('Move the buyer')).toBeDisabled();
   await user.click(screen.getByText('Choose from a list of seats'));
   await user.click(await screen.findByRole('checkbox', { name: /seat 4: Stalls/ }));

@@ -6,7 +6,7 @@ import { keepGuestToken } from '@/lib/guest';
 import type { Order, Schemas } from '@/lib/schema';
 import { FakeServer, newId, saleOf } from '@/testing/fakeServer';
 import { openPage } from '@/testing/openPage';
-import { addShow, answer } from '@/testing/shows';
+import { addShow, answer, passOf } from '@/testing/shows';
 
 type BasketForm = Schemas['BasketForm'];
 
@@ -149,6 +149,24 @@ test('a page loaded during a basket’s challenge resumes it, and paying another
   await user.click(screen.getByRole('button', { name: 'Pay another way' }));
   await screen.findByRole('button', { name: 'Pay $20.00' });
 });
+
+test.each([false, true])(
+  'an exchange is offered unless the order is a resale: %s',
+  async (resale) => {
+    const show = addShow(server, { exchangeHoursBefore: 0 });
+    const order = reserve('Faust', 20, { status: 'complete', showId: show.id });
+    answer(server, `GET /api/orders/${order.id}/payment`, saleOf(order, { resale }));
+    answer(server, `GET /api/orders/${order.id}/tickets`, [passOf({ orderId: order.id })]);
+    openPage(`/orders/${order.id}`, server);
+    await screen.findByText(/ABCD-2345/);
+    await waitFor(() => expect(server.requests(`GET /api/shows/${show.id}`)).not.toEqual([]));
+    await waitFor(() =>
+      expect(screen.queryAllByRole('button', { name: 'Exchange tickets' })).toHaveLength(
+        resale ? 0 : 1,
+      ),
+    );
+  },
+);
 
 test('a guest’s exchange names the old tickets, and keeps the guest’s details and answers', async () => {
   server.user = null;

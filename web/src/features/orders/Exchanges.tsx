@@ -26,6 +26,7 @@ export function Exchanges({ order, passes }: { order: Order; passes: Pass[] }): 
     .map(({ id }) => id);
   const mayExchange =
     show !== undefined &&
+    !sale?.resale &&
     !hasNoTicketLeft(order) &&
     ticketIds.length > 0 &&
     isBefore(show, show.exchangeHoursBefore, serverNow());

@@ -7,8 +7,10 @@ import { keys } from '@/lib/keys';
 import type { Schemas } from '@/lib/schema';
 import { useSeller } from '@/lib/seller';
 
-export type Found = Schemas['FoundOrder'];
-export type People = Schemas['OrderPeople'];
+// The schema also describes an older release's responses, which lack these two fields.
+export type Found = Schemas['FoundOrder'] &
+  Required<Pick<Schemas['FoundOrder'], 'orderNumber' | 'standing'>>;
+export type People = Omit<Schemas['OrderPeople'], 'order'> & { order: Found };
 export type Standing = Schemas['OrderStanding'];
 
 export interface Desk {
