@@ -62,10 +62,10 @@ class AnyForm;
 // not outlive the field that it was taken from.
 class FormField : public JsonValue {
  public:
-  [[nodiscard]] FormField operator[](std::string_view name) const;
+  [[nodiscard]] FormField operator[](std::string_view name) const;  // NOLINT(*-shadowing-*)
   [[nodiscard]] FormField member(std::string_view name, const FieldLabel& label) const;
   [[nodiscard]] FormField sibling(std::string_view name) const { return (*parent_)[name]; }
-  [[nodiscard]] std::vector<FormField> items() const;
+  [[nodiscard]] std::vector<FormField> items() const;  // NOLINT(*-shadowing-*)
   // The errors of its members name them without a path.
   [[nodiscard]] FormField as_root() const;
 

@@ -105,8 +105,9 @@ Reply rename(Context& context, const Request& request, const OrganisationRequest
   co_return co_await read(context, request, asked);
 }
 
-const Form<bool> required_form{code::invalid_parameter,
-                               {{"required", phrase("{0}", "Required"), as::Flag{as::required}, itself}}};
+const Form<bool> required_form{
+    code::invalid_parameter,
+    {{"required", phrase("{0}", "Required"), as::Flag{as::required}, itself}}};
 
 // PUT /api/organisations/:id/second-factor {required}  ->  204 | 400 | 401 | 403 | 404 | 503
 Reply require_factor(Context& context, const Request&, const OrganisationRequest& asked) {

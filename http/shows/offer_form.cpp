@@ -260,7 +260,7 @@ void set_questions(ShowDraft& show, const Items& items) {
 // ---- paying
 
 Show::PayLaterTerms& pay_later_of(ShowDraft& show) {
-  return show.pay_later ? *show.pay_later : show.pay_later.emplace();
+  return show.pay_later ? *show.pay_later : show.pay_later.emplace(Show::PayLaterTerms{});
 }
 
 void check_pay_later(const FormField& form, ShowDraft& show) {
