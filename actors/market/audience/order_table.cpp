@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "actors/market/audience/order_streams.hpp"
+#include "actors/market/core/codec.hpp"
 #include "actors/market/core/hosting.hpp"
 #include "actors/market/core/money_rows.hpp"
 #include "actors/market/core/rows.hpp"

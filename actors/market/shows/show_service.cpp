@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <utility>
 
 #include "actors/market/core/answers.hpp"
@@ -372,9 +373,20 @@ Task<Page<ShowRow>> ShowService::shows_of(UserId seller, PageRequest page) const
 }
 
 Task<Page<ShowRow>> ShowService::oldest_shows_of(UserId seller, std::size_t limit) const {
-  PageRequest page{limit, {}, seller.text};
-  return read_list(queries_, readers_,
-                   show_query::OldestOfSeller{std::move(seller), std::move(page)});
+  const show_query::OldestOfSeller query{seller, {limit, {}, seller.text}};
+  auto oldest = co_await attempt(read_list(queries_, readers_, query));
+  if (oldest || !is(oldest.error(), Failure::unavailable)) co_return oldest;
+  // A replica of the previous release does not know that query. Its list begins with the newest.
+  Page<ShowRow> found;
+  PageRequest wanted = query.page;
+  do {
+    auto page = co_await shows_of(seller, wanted);
+    std::ranges::reverse(page.rows);
+    page.rows.append_range(found.rows | std::views::take(limit - page.rows.size()));
+    found.rows = std::move(page.rows);
+    wanted.after = page.next;
+  } while (wanted.after);
+  co_return found;
 }
 
 Task<Page<ShowRow>> ShowService::dates_of(DateFilter filter, PageRequest page) const {
