@@ -2,6 +2,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/core/options.hpp"
+#include "actors/market/domain/rejection.hpp"
 #include "actors/market/shows/waiting_room/visitor_line.hpp"
 #include "actors/runtime/entities/typed_kind.hpp"
 #include "actors/runtime/steady_time.hpp"
