@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "actors/market/core/numbers.hpp"
 #include "actors/market/mail/mailer.hpp"
 #include "actors/market/mail/printer_pool.hpp"
 #include "actors/market/wiring/node.hpp"

@@ -3,6 +3,7 @@
 #include <optional>
 #include <utility>
 
+#include "actors/market/core/codec.hpp"
 #include "actors/market/events/delivery/delivery_parts.hpp"
 #include "actors/market/events/delivery/remote_log.hpp"
 #include "actors/market/events/delivery/subscription_lists.hpp"
