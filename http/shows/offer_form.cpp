@@ -2,11 +2,9 @@
 
 #include <algorithm>
 #include <cctype>
-#include <set>
 #include <utility>
 
 #include "actors/market/shows/local_time.hpp"
-#include "base/text.hpp"
 #include "http/core/field_types.hpp"
 #include "http/front/etag.hpp"
 #include "http/front/text.hpp"
@@ -27,6 +25,7 @@ using Items = std::vector<FormField>;
 struct OfferDraft : Show::Category {
   ShowDraft* show = nullptr;
   const std::vector<Show::Category>* known = nullptr;  // of its kind, before this edit
+  const Show::CategoryIndex* index = nullptr;          // of `known`
   std::string former_name = {};
   bool is_new = true;
   Show::SaleWindow sale = {};
@@ -34,7 +33,7 @@ struct OfferDraft : Show::Category {
   // Notes a new name. Null if the show has nothing of the old one.
   const Show::Category* find_former() {
     if (!former_name.empty()) show->renames.push_back({former_name, name});
-    const auto old = Show::CategoryIndex{*known}.find(former_name.empty() ? name : former_name);
+    const auto old = index->find(former_name.empty() ? name : former_name);
     is_new = !old;
     return old ? &(*known)[*old] : nullptr;
   }
@@ -170,15 +169,16 @@ void replace_offer(const FormField& list, ShowDraft& show, const Items& items) {
   std::vector<Show::Category> known, kept;
   for (Show::Category& each : show.offer)
     (each.extra.has_value() == are_extras ? known : kept).push_back(std::move(each));
-  std::set<std::string> names;
+  const Show::CategoryIndex index{known};
+  Show::CategoryNames names;
   if (!are_extras || !list.sibling("categories").is_given())  // or they are compared there
-    for (const Show::Category& each : kept) names.insert(folded(each.name));
+    for (const Show::Category& each : kept) names.add(each.name);
   std::vector<Show::Category> given;
   for (const FormField& item : items) {
-    OfferDraft draft{{}, &show, &known};
+    OfferDraft draft{{}, &show, &known, &index};
     (are_extras ? extra_form : category_form).read(item, draft);
-    if (!draft.name.empty() && !names.insert(folded(draft.name)).second)
-      item["name"].refuse(phrase("The name"), phrase("appears twice"));
+    if (Phrase fault = names.add(draft.name); !fault.empty() && !draft.name.empty())
+      item["name"].report(std::move(fault));
     given.push_back(static_cast<Show::Category&&>(draft));
   }
   show.offer = std::move(are_extras ? kept : given);
@@ -226,13 +226,8 @@ const Form<Question> question_form{
      {"id", phrase("The ID"), as::described(FieldShape::Type::text, {}, question_id_bytes_max),
       read_question_id},
      {"kind", phrase("The kind"),
-      as::Choice<Question::Kind>{{{"text", text},
-                                  {"choice", choice},
-                                  {"yes_no", yes_no},
-                                  {"name", name},
-                                  {"consent", consent}},
-                                 phrase("must be text, choice, yes_no, name or consent"),
-                                 as::optional},
+      as::named({text, choice, yes_no, name, consent},
+                phrase("must be text, choice, yes_no, name or consent"), as::optional),
       &Question::kind},
      {"perTicket", phrase("PerTicket"), as::Flag{}, &Question::is_per_ticket},
      {"required", phrase("Required"), as::Flag{}, &Question::is_required},

@@ -1,7 +1,6 @@
 #include "actors/market/domain/shows/show.hpp"
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "actors/market/domain/permission.hpp"
@@ -94,10 +93,9 @@ Phrase fault_of(Show::State show) {
   if (static_cast<std::size_t>(std::ranges::count_if(show.categories, is_extra)) > Show::extras_max)
     return phrase("A show can have at most {0} extras", Show::extras_max);
   const Show::CategoryIndex index{show.categories};
-  std::set<std::string> names;
+  Show::CategoryNames names;
   for (const auto& category : show.categories) {
-    if (!names.insert(folded(category.name)).second)
-      return phrase("Category \"{0}\" appears twice", category.name);
+    if (auto fault = names.add(category.name); !fault.empty()) return fault;
     if (auto fault = fault_of_category(show, index, category); !fault.empty()) return fault;
   }
   for (const auto& group : show.plan.groups) {
@@ -606,6 +604,13 @@ std::optional<std::size_t> Show::CategoryIndex::find(std::string_view name) cons
     if (folded_[i] == wanted) return i;
   }
   return std::nullopt;
+}
+
+Phrase Show::CategoryNames::add(const std::string& name) {
+  std::string key = folded(name);
+  if (std::ranges::contains(folded_, key)) return phrase("Category \"{0}\" appears twice", name);
+  folded_.push_back(std::move(key));
+  return {};
 }
 
 std::vector<Show::Quota> Show::State::quotas() const {

@@ -175,6 +175,15 @@ struct Show {
     const std::vector<Category>* categories_;
     mutable std::vector<std::string> folded_;  // of the first categories
   };
+  // The names of a show's categories and extras differ in more than letter case and accents.
+  class CategoryNames {
+   public:
+    // The error if the name is taken, or else empty.
+    Phrase add(const std::string& name);
+
+   private:
+    std::vector<std::string> folded_;
+  };
   enum class Stage : std::uint8_t { draft = 1, published, stopped, cancelled };
   // The stage together with the sale window.
   enum class Status { draft, scheduled, on_sale, stopped, ended, cancelled };
