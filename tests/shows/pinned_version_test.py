@@ -1,15 +1,19 @@
 """A cluster that is pinned to the previous release's version serves what that release served."""
 import os
+import time
 import unittest
 from pathlib import Path
 
 from person import SHOW, outcome
 from program import cluster_settings, eventually
 from shared_shop import SharedShop
+from stripe_stub import serve_stripe
+
+needs_raft = unittest.skipUnless(
+    Path(os.environ["USHER_BIN"]).with_name("libusher_raft.so").exists(), "built without Raft")
 
 
-@unittest.skipUnless(Path(os.environ["USHER_BIN"]).with_name("libusher_raft.so").exists(),
-                     "built without Raft")
+@needs_raft
 class PinnedVersion(SharedShop):
     sends_mail = True
 
@@ -72,6 +76,30 @@ class PinnedVersion(SharedShop):
         details = {"name": "Theatre", "address": "Bonn"}
         self.assertEqual(self.seller.call("PUT", "seller/invoice-details", **details).status, 503)
         self.seller.does("PUT", "seller/invoice-details", timeZone="UTC", **details)
+
+
+@needs_raft
+class GatewayFees(SharedShop):
+    @classmethod
+    def setUpClass(cls):
+        cls.stripe = cls.enterClassContext(serve_stripe())
+        cls.settings = cluster_settings(1)[0] | cls.stripe.settings | {"cluster.version_max": "14"}
+        super().setUpClass()
+
+    def reconciled_fees(self):
+        path = "admin/payments/reconciliation"
+        self.operator.does("POST", path)
+        eventually("the run's end", lambda: self.operator.does("GET", path)["state"] != "running")
+        self.assertEqual(self.operator.does("GET", path)["state"], "done")
+        return self.operator.does("GET", "admin/ledger")["books"][0]["gatewayCosts"]
+
+    def test_they_are_posted_once_the_upgrade_is_complete(self):
+        self.stripe.add("balance_transaction", amount=-300, fee=0, currency="usd",
+                        reporting_category="fee", created=int(time.time()) - 2 * 86_400)
+        self.assertEqual(self.reconciled_fees(), 0)
+        self.restart({"cluster.version_max": "0"})
+        eventually("the fee", lambda: self.reconciled_fees() == 3)
+        self.assertEqual(self.reconciled_fees(), 3)
 
 
 if __name__ == "__main__":

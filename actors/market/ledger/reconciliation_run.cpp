@@ -39,10 +39,10 @@ void append(PaymentDifferences& all, const PaymentDifferences& more) {
   all.insert(all.end(), more.begin(), more.end());
 }
 
-// False during a rolling upgrade. A later run finds the same costs and records them.
-Task<bool> record_day_costs(Invocation call, Treasury::DayCosts costs) {
-  const Treasury::Command record = Treasury::RecordCosts{std::move(costs)};
-  const auto answer = co_await attempt(call.market.ledger.ask_treasury(record, call.ask_options()));
+// False if the command has to wait for the end of a rolling upgrade.
+Task<bool> write_treasury(Invocation call, Treasury::Command command) {
+  const auto answer =
+      co_await attempt(call.market.ledger.ask_treasury(command, call.ask_options()));
   if (!answer && answer.error().code != awaits_upgrade_code)
     co_return std::unexpected{answer.error()};
   co_return answer.has_value();
@@ -146,9 +146,8 @@ class Run {
     });
   }
 
-  Step<void> tell_treasury(const Treasury::Command& command) const {
-    const auto ask = [&] { return market_.ledger.ask_treasury(command, call().ask_options()); };
-    return await_task<Seen<Treasury>>("write the ledger", ask).transform([](const auto&) {});
+  Step<bool> tell_treasury(const Treasury::Command& command) const {
+    return await_task<bool>("write the ledger", [&] { return write_treasury(call(), command); });
   }
 
   // ---- reading
@@ -355,10 +354,9 @@ class Run {
                                               [&] { return seller_zone(call(), {}); });
     if (!zone) return std::unexpected{zone.error()};
     for (const auto& costs : costs_to_record(posted_costs_, ledger_->costs_by_day(known, *zone))) {
-      const auto recorded =
-          await_task<bool>("write the ledger", [&] { return record_day_costs(call(), costs); });
+      const auto recorded = tell_treasury(Treasury::RecordCosts{costs});
       if (!recorded) return std::unexpected{recorded.error()};
-      if (!*recorded) break;
+      if (!*recorded) break;  // a later run finds the same costs
     }
     return {};
   }
@@ -420,7 +418,7 @@ class Run {
                                       [](const PaymentDifference& each) { return each.repaired; });
     if (!is_caught_up_ || (has_news && !may_recover_)) return {};
     if (auto told = queue_notices(); !told) return told;
-    return tell_treasury(Treasury::FinishRestore{}).transform([this] {
+    return tell_treasury(Treasury::FinishRestore{}).transform([this](bool) {
       status_.restore_pending = false;
     });
   }
