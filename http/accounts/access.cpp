@@ -71,7 +71,7 @@ RouteTask<> require_password(Context& context, const Request& request, const Bod
   const auto typed = co_await password.read(body);
   co_return co_await refuse_wrong_password(context, request, address_of(account),
                                            account.state.password_hash, typed,
-                                           password.shape().fields.front().name);
+                                           std::string{password.first_name()});
 }
 
 RouteTask<> require_code(Context& context, const Body& body, AccountRow account) {

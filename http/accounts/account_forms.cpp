@@ -21,13 +21,8 @@ std::string_view domain_of(std::string_view email) {
   return email.substr(std::min(email.rfind('@'), email.size() - 1) + 1);
 }
 
-// A number counts as text, and any other kind of value as none.
-std::string text_in(const FormField& field) {
-  return field.is_boolean() ? "" : field.as_text().value_or("");
-}
-
 void read_email(bool is_new, const FormField& field, Credentials& credentials) {
-  const std::string email = text_in(field);
+  const std::string email = field.text_or_number();
   if (!is_email(email) || (is_new && !can_name_account(email)))
     return field.report(code::invalid_email, phrase("Email must be valid"));
   credentials.email = normal_form(email);
@@ -37,7 +32,7 @@ void read_email(bool is_new, const FormField& field, Credentials& credentials) {
 
 void read_new_password(const FormField& field, Credentials& credentials) {
   const ValidationLimits& limits = field.limits();
-  const std::string& typed = credentials.former_password = without_blanks(text_in(field));
+  const std::string& typed = credentials.former_password = without_blanks(field.text_or_number());
   credentials.password = cannot_fit(typed, limits.password_length_max) ? typed : normal_form(typed);
   const std::size_t length = count_code_points(credentials.password);
   if (length < limits.password_length_min || length > limits.password_length_max)
@@ -52,7 +47,7 @@ void read_new_password(const FormField& field, Credentials& credentials) {
 
 // At sign-in, the error of a wrong password names no field.
 void read_password(bool is_sign_in, const FormField& field, Credentials& credentials) {
-  const std::string& typed = credentials.former_password = without_blanks(text_in(field));
+  const std::string& typed = credentials.former_password = without_blanks(field.text_or_number());
   if (typed.empty())
     field.report(code::password_required, phrase("You must supply a password"));
   else if (!cannot_fit(typed, any_password_length_max))

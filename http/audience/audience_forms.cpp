@@ -69,9 +69,7 @@ void read_deadline(const FormField& field, PayBy& pay) {
 
 const Form<AtCounter> counter_sale_form{
     code::invalid_order,
-    {{postal_form, &AtCounter::contact},
-     {"email", phrase("The e-mail address"), as::Email{as::optional},
-      [](AtCounter& counter) -> std::string& { return counter.contact.email; }},
+    {{optional_contact_form, &AtCounter::contact},
      // with_additions() reads the last two, whose tender is not known yet.
      {"payment", phrase("Payment"),
       as::Choice<Tender>{{{"cash", Tender::cash},
@@ -102,6 +100,12 @@ const Form<ShowMessage> message_form{
 
 const Form<PayBy> pay_by_form{code::invalid_order,
                               {{"payBy", phrase("The deadline"), audience_forms::read_deadline}}};
+
+Validated<TimeMs> read_pay_by(const Body& body, const Occasion& show, TimeMs now) {
+  return pay_by_form.read(body, {&show, now}).transform([](const PayBy& pay) {
+    return pay.deadline;
+  });
+}
 
 const Form<OrderSearch> search_form{
     code::invalid_parameter,

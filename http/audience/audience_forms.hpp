@@ -28,6 +28,7 @@ struct PayBy {
   TimeMs deadline = 0;
 };
 extern const Form<PayBy> pay_by_form;
+[[nodiscard]] Validated<TimeMs> read_pay_by(const Body& body, const Occasion& show, TimeMs now);
 
 struct OrderSearch {
   static constexpr std::size_t length_max = 300;  // an address or a ticket's code fits

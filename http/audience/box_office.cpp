@@ -57,9 +57,7 @@ Reply post_sale(Context& context, const Request& request, const Body& body,
   asked.emplace_back(name_of(counter.sale.tender));
   if (additions.pay_later) {
     asked.emplace_back(body["payBy"].plain_text());
-    const PayBy from_now{&show.occasion, context.market.now()};
-    const auto pay_by = co_await pay_by_form.read(body, from_now);
-    additions.pay_by = pay_by.deadline;
+    additions.pay_by = co_await read_pay_by(body, show.occasion, context.market.now());
   }
   const auto once = once_of(key, caller.user.value_or(show.seller).text,
                             "POST /api/box-office/sales", asked, context.deadline());

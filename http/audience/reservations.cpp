@@ -34,9 +34,8 @@ Reply put_deadline(Context& context, const Request&, const Body& body, const Sal
   const Invocation call = context.call_by(sale.caller);
   const auto show =
       co_await show_summary_for(call, Action::sell_at_counter, sale.order.state->clearer());
-  const PayBy from_now{&show.occasion, context.market.now()};
-  const auto pay_by = co_await pay_by_form.read(body, from_now);
-  const auto order = co_await move_deadline(call, sale.id, pay_by.deadline);
+  const TimeMs deadline = co_await read_pay_by(body, show.occasion, context.market.now());
+  const auto order = co_await move_deadline(call, sale.id, deadline);
   co_return co_await render_sale(context, sale.id, order, sale.viewer);
 }
 

@@ -228,9 +228,7 @@ Reply post_renewals(Context& context, const Request& request, const Body& body,
   const auto start_of = [](const Seen<Show>& show) { return show.state->details.starts_at; };
   const Occasion first = std::ranges::min(dates.shows, {}, start_of).state->details.occasion();
   auto wanted = co_await renewals_form.read(body);
-  const PayBy from_now{&first, context.market.now()};
-  const auto pay_by = co_await pay_by_form.read(body, from_now);
-  wanted.pay_by = pay_by.deadline;
+  wanted.pay_by = co_await read_pay_by(body, first, context.market.now());
   end_turn(request);
   const auto done = co_await reserve_renewals(call, dates, wanted);
   co_return private_json(200, renewals_json(request, done));

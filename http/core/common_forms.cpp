@@ -31,9 +31,8 @@ void read_reason(const FormField& field, std::string& reason) {
 }  // namespace common_forms
 
 as::Choice<Tender> tender_choice(as::Need need) {
-  return {{{"cash", Tender::cash}, {"terminal", Tender::terminal}, {"transfer", Tender::transfer}},
-          phrase("must be cash, terminal or transfer"),
-          need};
+  return as::named({Tender::cash, Tender::terminal, Tender::transfer},
+                   phrase("must be cash, terminal or transfer"), need);
 }
 
 std::optional<std::string> read_country(const FormField& field) {
@@ -64,10 +63,12 @@ const Form<std::string> reason_form{code::reason_required,
 
 const Form<Contact> postal_form = party_form<Contact>(as::optional);
 
-const Form<Contact> contact_form{
-    code::invalid_contact,
+const Form<Contact> optional_contact_form{
+    std::nullopt,
     {postal_form,
      {"email", phrase("The e-mail address"), as::Email{as::optional}, &Contact::email}}};
+
+const Form<Contact> contact_form{code::invalid_contact, {optional_contact_form}};
 
 const Form<Contact> guest_form{
     code::invalid_contact,

@@ -31,9 +31,11 @@ extern const Form<std::string> address_form;  // {email}, by which an account is
 // outlive their accounts. The value to start with counts if the field is blank.
 extern const Form<std::string> reason_form;
 
-extern const Form<Contact> postal_form;   // {name?, address?, taxId?, country?}
-extern const Form<Contact> contact_form;  // with {email?}
-extern const Form<Contact> guest_form;    // likewise, but the name and the address are required
+extern const Form<Contact> postal_form;            // {name?, address?, taxId?, country?}
+extern const Form<Contact> optional_contact_form;  // with {email?}
+extern const Form<Contact> contact_form;           // the same, as a body of its own
+extern const Form<Contact>
+    guest_form;  // likewise, but the name and the e-mail address are required
 
 // How staff have been paid.
 [[nodiscard]] as::Choice<Tender> tender_choice(as::Need need);

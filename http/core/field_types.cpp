@@ -176,12 +176,17 @@ FieldShape List::shape() const {
   return described(Type::list, min > 0 ? std::optional{min} : std::nullopt, max, item)();
 }
 
-void Objects::read(const FormField& field, Value& items) const {
-  Value found = field.items();
+std::vector<FormField> objects_in(const FormField& field, std::size_t max) {
+  std::vector<FormField> found = field.items();
   if (field.is_array() && found.size() <= max && std::ranges::all_of(found, &JsonValue::is_object))
-    items = std::move(found);
-  else if (field.is_given() && !field.is_null())
+    return found;
+  if (field.is_given() && !field.is_null())
     field.refuse(phrase("must be a list of at most {0} objects", max));
+  return {};
+}
+
+void Objects::read(const FormField& field, Value& items) const {
+  items = objects_in(field, max);
   if (need == required && (!field.is_array() || field.size() == 0))
     field.refuse(phrase("must not be empty"));
 }

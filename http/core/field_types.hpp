@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <initializer_list>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -126,6 +127,21 @@ struct Id {
   [[nodiscard]] FieldShape shape() const { return {.type = FieldShape::Type::text}; }
 };
 
+// An ID with the same error for every wrong value, as the course's routes have it.
+template <class AnId>
+struct CourseId {
+  using Value = AnId;
+  Phrase error;
+  ErrorCode code;
+
+  void read(const FormField& field, Value& value) const {
+    const auto id = AnId::parse(field.text());
+    if (!id) return field.report(code, error);
+    value = *id;
+  }
+  [[nodiscard]] FieldShape shape() const { return {.type = FieldShape::Type::text}; }
+};
+
 // One of these words. A nullable one may also be "".
 template <class T>
 struct Choice {
@@ -151,6 +167,14 @@ struct Choice {
     return shape;
   }
 };
+
+// One of these values, by its name_of().
+template <class T>
+[[nodiscard]] Choice<T> named(std::initializer_list<T> values, Phrase cause, Need need = required) {
+  Choice<T> choice{{}, std::move(cause), need};
+  for (const T value : values) choice.words.emplace_back(name_of(value), value);
+  return choice;
+}
 
 // The items of a list, for a function that reads them. There are none if the list is wrong.
 struct List {
@@ -192,8 +216,11 @@ struct Values {
 
 template <class AnId>
 [[nodiscard]] std::optional<AnId> parse_id(const JsonValue& value) {
-  return AnId::parse(value.text());
+  return value.is_string() ? AnId::parse(value.text()) : std::nullopt;
 }
+
+// The items of a list of at most `max` objects. There are none if it is absent, null or wrong.
+[[nodiscard]] std::vector<FormField> objects_in(const FormField& field, std::size_t max);
 
 // The items of a list of objects that `item` describes. It may be null, unless it is required.
 struct Objects {

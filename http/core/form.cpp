@@ -23,17 +23,10 @@ void add_fields(FieldShape& object, FieldShape part) {
 }  // namespace
 }  // namespace form_parts
 
-Body::Body() : Body(form_parts::no_document, form_parts::no_shape, form_parts::default_limits) {}
+Body::Body() : Body(form_parts::no_shape, form_parts::default_limits) {}
 
-std::optional<std::string> Body::other_name() const {
-  std::vector<std::string_view> others;
-  for (const JsonDocument::Unknown& unknown : document_->unknown)
-    if (unknown.prefix.empty()) others.emplace_back(unknown.name);
-  for (const FieldShape& field : shape_->fields)
-    if (field.is_extra && (*this)[field.name].is_given()) others.emplace_back(field.name);
-  if (others.empty()) return std::nullopt;
-  return std::string{std::ranges::min(others)};
-}
+Body::Body(const FieldShape& shape, const ValidationLimits& limits)
+    : Body(form_parts::no_document, shape, limits) {}
 
 FieldLabel::FieldLabel(Phrase fixed)
     : at([fixed = std::move(fixed)](std::size_t) { return fixed; }) {}
@@ -80,6 +73,8 @@ FormField FormField::as_root() const {
   field.is_item_ = false;
   return field;
 }
+
+std::string FormField::text_or_number() const { return is_boolean() ? "" : as_text().value_or(""); }
 
 std::string FormField::path() const {
   std::string text;

@@ -31,15 +31,14 @@ namespace usher::http {
 // A parsed body, and the shop's limits. The document and the limits must outlive it.
 class Body : public JsonValue {
  public:
-  Body();  // {}
+  Body();                                                         // {}
+  Body(const FieldShape& shape, const ValidationLimits& limits);  // {}
   Body(const JsonDocument& document, const FieldShape& shape, const ValidationLimits& limits)
       : JsonValue(document.root()), document_(&document), shape_(&shape), limits_(&limits) {}
 
   [[nodiscard]] const JsonDocument& document() const { return *document_; }
   [[nodiscard]] const FieldShape& shape() const { return *shape_; }
   [[nodiscard]] const ValidationLimits& limits() const { return *limits_; }
-  // The first name, in alphabetical order, that no form of the route has.
-  [[nodiscard]] std::optional<std::string> other_name() const;
 
  private:
   const JsonDocument* document_;
@@ -69,6 +68,8 @@ class FormField : public JsonValue {
   // The errors of its members name them without a path.
   [[nodiscard]] FormField as_root() const;
 
+  // As JavaScript turns a string or a number into text; otherwise empty.
+  [[nodiscard]] std::string text_or_number() const;
   [[nodiscard]] std::string_view name() const { return name_; }
   [[nodiscard]] std::size_t index() const { return index_; }  // in the nearest list
   [[nodiscard]] const Body& body() const { return *body_; }
@@ -119,6 +120,7 @@ class AnyForm {
   // An object with the fields of all rows.
   [[nodiscard]] FieldShape shape() const;
   [[nodiscard]] const FieldLabel* label_of(std::string_view name) const;
+  [[nodiscard]] std::string_view first_name() const { return rows_.front().name; }
 
  protected:
   AnyForm(std::optional<ErrorCode> code, Reports reports) : code_(code), reports_(reports) {}
@@ -238,6 +240,13 @@ class Form : public AnyForm {
 [[nodiscard]] FieldShape shape_of_forms(std::initializer_list<const AnyForm*> forms);
 [[nodiscard]] FieldShape takes(const std::derived_from<AnyForm> auto&... forms) {
   return shape_of_forms({&forms...});
+}
+// The same, but the course's profile refuses other fields too. It is for requests that a mistyped
+// field would widen, such as a refund, whose default is the whole order.
+[[nodiscard]] FieldShape takes_only(const std::derived_from<AnyForm> auto&... forms) {
+  FieldShape body = takes(forms...);
+  body.is_strict = true;
+  return body;
 }
 
 }  // namespace usher::http

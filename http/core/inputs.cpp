@@ -30,16 +30,16 @@ std::optional<Response> past_limit(Context& context, const Request& request) {
 }
 
 ParsedBody read_body(const Context& context, const Request& request, const BodyRules& rules) {
-  static const JsonDocument empty;
   const FieldShape& shape = *request.shape;
   const auto is_json = has_json(request, rules);
   if (!is_json) return std::unexpected{is_json.error()};
-  if (*is_json && !request.json) {
+  if (!*is_json) return Body{shape, context.options.validation};
+  if (!request.json) {
     auto document = parse_json(request.body, shape, rules);
     if (!document) return std::unexpected{std::move(document.error())};
     request.json = std::make_shared<const JsonDocument>(*std::move(document));
   }
-  return Body{*is_json ? *request.json : empty, shape, context.options.validation};
+  return Body{*request.json, shape, context.options.validation};
 }
 
 }  // namespace

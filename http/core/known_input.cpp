@@ -101,22 +101,26 @@ struct Check {
         prefix + name));
   }
 
-  // A read-only field was meant to be stored if it comes without the others that a resource has.
+  // Read-only fields are ignored in a resource that is sent back. Otherwise one was meant to be
+  // stored.
   void fields(const Body& body) {
     for (const JsonDocument::Unknown& each : body.document().unknown)
       unknown_field(each.prefix, each.name, *each.object);
     std::vector<std::string> read_only;
-    const auto described = std::ranges::count_if(body.shape().fields, [](const FieldShape& field) {
-      return field.is_extra && field.name != "reason";
-    });
+    bool lacks_read_only = false;
     for (const FieldShape& field : body.shape().fields) {
-      if (!field.is_extra || !body[field.name].is_given()) continue;
-      if (field.name != "reason")
+      if (!field.is_extra) continue;
+      const bool is_given = body[field.name].is_given();
+      if (field.name == "reason") {
+        if (is_given && !takes_reason) unknown_field("", field.name, body.shape());
+      } else if (is_given) {
         read_only.push_back(field.name);
-      else if (!takes_reason)
-        unknown_field("", field.name, body.shape());
+      } else {
+        lacks_read_only = true;
+      }
     }
-    if (!complaints.empty() || read_only.size() != 1 || (described == 1 && body.size() > 1)) return;
+    const bool is_sent_back = read_only.size() > 1 || (!lacks_read_only && body.size() > 1);
+    if (!complaints.empty() || read_only.empty() || is_sent_back) return;
     if (const std::string& name = read_only.front(); name != "id" && name != "version")
       complaints.push_back(
           complaint_of(code::unknown_field, phrase("The field {0} is read-only", name), name));

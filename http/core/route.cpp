@@ -17,16 +17,17 @@ Reply reply_with(Response response) { co_return response; }
 std::expected<void, Response> route_detail::refuse_unknown(const KnownInput* known,
                                                            const Context& context,
                                                            const Request& request) {
+  if (!known || (request.query.empty() && request.body.empty())) return {};
   // The course's contract ignores other fields and parameters.
-  if (!known || context.options.pages.any_parameters ||
-      (request.query.empty() && request.body.empty()))
-    return {};
+  const bool is_course = context.options.pages.any_parameters;
+  if (is_course && !known->body().is_strict) return {};
   const bool takes_reason = request.pattern.starts_with("/api/admin/") ||
                             request.headers.find(role_header).has_value() ||
                             has_operator_token(context.options.auth, request);
-  // A body that is not JSON is left to the route.
-  const Body body = known->checks_body() ? json_body(context, request).value_or(Body{}) : Body{};
-  auto complaints = known->complaints_about(request, body, takes_reason);
+  const ParsedBody body = known->checks_body() ? form_body(context, request) : Body{};
+  // Otherwise the route has its own answer to a body that it cannot read.
+  if (!body && known->body().is_strict) return std::unexpected{problem(body.error())};
+  auto complaints = known->complaints_about(request, body.value_or(Body{}), takes_reason);
   if (complaints.empty()) return {};
   return std::unexpected{problem(std::move(complaints))};
 }

@@ -82,9 +82,17 @@ std::optional<Response> refuse_after_wait(const Context& context, const Caller& 
   return is_within_reach ? std::nullopt : std::optional{beyond_reach()};
 }
 
+// Their limits are settings.
+struct Forms {
+  Form<Delivery::Next> next;
+  Form<std::vector<LeaseId>> leases;
+  Form<DurationMs> pause;
+  Form<std::string> event;
+};
+
 // POST /api/subscriptions/:id/next {limit?, waitMs?}  ->  200 | 400 | 401 | 403 | 404 | 503
-Reply post_next(Context& context, const Request& request, const Told& meant) {
-  const auto next = co_await next_form(limits_of(context)).read(meant.body);
+Reply post_next(Context& context, const Request& request, const Told& meant, const Forms& forms) {
+  const auto next = co_await forms.next.read(meant.body);
   auto& door = context.market.subscriptions;
   const auto options = options_for(context, next.wait_ms);
   end_turn(request);
@@ -203,23 +211,23 @@ Reply replay_answer(Context& context, const Request&, Meant& meant) {
 }
 
 // POST /api/subscriptions/:id/ack {leases}  ->  200 | 400 | 401 | 403 | 404 | 409 | 503
-Reply post_ack(Context& context, const Request&, const Told& meant) {
-  auto leases = co_await leases_form(limits_of(context)).read(meant.body);
+Reply post_ack(Context& context, const Request&, const Told& meant, const Forms& forms) {
+  auto leases = co_await forms.leases.read(meant.body);
   Delivery::Command command = Delivery::Acknowledge{std::move(leases)};
   co_return co_await say(context, meant, std::move(command));
 }
 
 // POST /api/subscriptions/:id/nack {leases, pauseMs?}  ->  likewise
-Reply post_nack(Context& context, const Request&, const Told& meant) {
-  auto leases = co_await leases_form(limits_of(context)).read(meant.body);
-  const auto pause_ms = co_await pause_form(limits_of(context)).read(meant.body);
+Reply post_nack(Context& context, const Request&, const Told& meant, const Forms& forms) {
+  auto leases = co_await forms.leases.read(meant.body);
+  const auto pause_ms = co_await forms.pause.read(meant.body);
   Delivery::Command command = Delivery::Refuse{std::move(leases), pause_ms};
   co_return co_await say(context, meant, std::move(command));
 }
 
 // POST /api/subscriptions/:id/extend {leases}  ->  likewise
-Reply post_extend(Context& context, const Request&, const Told& meant) {
-  auto leases = co_await leases_form(limits_of(context)).read(meant.body);
+Reply post_extend(Context& context, const Request&, const Told& meant, const Forms& forms) {
+  auto leases = co_await forms.leases.read(meant.body);
   Delivery::Command command = Delivery::Extend{std::move(leases), limits_of(context).lease_ms_max};
   co_return co_await say(context, meant, std::move(command));
 }
@@ -227,9 +235,10 @@ Reply post_extend(Context& context, const Request&, const Told& meant) {
 // ---- dead letters
 
 // By the whole id of its event: after a restore another one may stand in its place.
-RouteTask<Subscription::Letter> letter_named(Context& context, const Told& meant) {
+RouteTask<Subscription::Letter> letter_named(Context& context, const Told& meant,
+                                             const Forms& forms) {
   const std::size_t shards = shards_of(context);
-  const auto id = co_await event_form(shards).read(meant.body);
+  const auto id = co_await forms.event.read(meant.body);
   const auto letters = co_await context.market.subscriptions.letters(meant.id);
   for (const DeadLetter& each : letters)
     if (event_id(shards, each.event) == id) co_return each.letter;
@@ -258,15 +267,15 @@ Reply list_letters(Context& context, const Request&, const Meant& meant) {
 
 // POST /api/subscriptions/:id/letters/settle {event}  ->  204 | 400 | 401 | 403 | 404 | 503
 // Somebody has dealt with it, or gives it up.
-Reply settle_letter(Context& context, const Request&, const Told& meant) {
-  const auto letter = co_await letter_named(context, meant);
+Reply settle_letter(Context& context, const Request&, const Told& meant, const Forms& forms) {
+  const auto letter = co_await letter_named(context, meant, forms);
   co_return co_await tell<Subscription>(context, meant.id,
                                         Subscription::Settle{letter.shard, letter.place});
 }
 
 // POST /api/subscriptions/:id/letters/resend {event}  ->  204 | 400 | 401 | 403 | 404 | 503
-Reply resend_letter(Context& context, const Request&, const Told& meant) {
-  const auto letter = co_await letter_named(context, meant);
+Reply resend_letter(Context& context, const Request&, const Told& meant, const Forms& forms) {
+  const auto letter = co_await letter_named(context, meant, forms);
   co_return co_await tell<Delivery>(context, meant.id,
                                     Delivery::SendAgain{letter.shard, letter.place});
 }
@@ -300,23 +309,28 @@ Reply list_attempts(Context& context, const Request&, const Meant& meant) {
 
 void add_delivery_routes(Routes& routes) {
   const SubscriptionLimits& limits = limits_of(routes.context());
-  const auto leases = leases_form(limits);
-  const auto event = event_form(shards_of(routes.context()));
+  const Forms forms{next_form(limits), leases_form(limits), pause_form(limits),
+                    event_form(shards_of(routes.context()))};
+  const auto told = [&forms](auto handler) {
+    return Route{std::bind_back(handler, forms), told_by};
+  };
   const Route replay_answer_route{replay_answer, subscription_in_path};
   routes
-      .on("POST", "/api/subscriptions/:id/next", takes(next_form(limits)), {post_next, told_by},
+      .on("POST", "/api/subscriptions/:id/next", takes_only(forms.next), told(post_next),
           harmless_repeats)
       .on("GET", "/api/subscriptions/:id/next", stream_next)
-      .on("POST", "/api/subscriptions/:id/ack", takes(leases), {post_ack, told_by},
+      .on("POST", "/api/subscriptions/:id/ack", takes_only(forms.leases), told(post_ack),
           replayed_by(replay_answer_route))
-      .on("POST", "/api/subscriptions/:id/nack", takes(leases, pause_form(limits)),
-          {post_nack, told_by}, replayed_by(replay_answer_route))
-      .on("POST", "/api/subscriptions/:id/extend", takes(leases), {post_extend, told_by},
+      .on("POST", "/api/subscriptions/:id/nack", takes_only(forms.leases, forms.pause),
+          told(post_nack), replayed_by(replay_answer_route))
+      .on("POST", "/api/subscriptions/:id/extend", takes_only(forms.leases), told(post_extend),
           replayed_by(replay_answer_route))
       .on("GET", "/api/subscriptions/:id/attempts", {list_attempts, subscription_in_path})
       .on("GET", "/api/subscriptions/:id/letters", {list_letters, subscription_in_path})
-      .on("POST", "/api/subscriptions/:id/letters/resend", takes(event), {resend_letter, told_by})
-      .on("POST", "/api/subscriptions/:id/letters/settle", takes(event), {settle_letter, told_by});
+      .on("POST", "/api/subscriptions/:id/letters/resend", takes_only(forms.event),
+          told(resend_letter))
+      .on("POST", "/api/subscriptions/:id/letters/settle", takes_only(forms.event),
+          told(settle_letter));
 }
 
 }  // namespace usher::http

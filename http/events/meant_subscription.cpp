@@ -74,8 +74,6 @@ RouteTask<Meant> meant_by(Context& context, const Request& request, std::string_
 RouteTask<Told> told_by(Context& context, const Request& request) {
   auto meant = co_await meant_by(context, request);
   auto body = co_await object_body(context, request);
-  if (auto fault = fault_of_fields(body))
-    co_return std::unexpected{problem(Complaints{*std::move(fault)})};
   co_return Told{std::move(meant), body};
 }
 

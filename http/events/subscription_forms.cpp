@@ -107,15 +107,6 @@ bool is_event_id(std::string_view text, std::size_t shards) {
 }  // namespace
 }  // namespace subscription_forms
 
-std::optional<Complaint> fault_of_fields(const Body& body, ErrorCode code) {
-  const auto other = body.other_name();
-  if (!other) return std::nullopt;
-  std::string names;
-  for (const FieldShape& field : body.shape().fields)
-    if (!field.is_extra) names.append(names.empty() ? "" : ", ").append(field.name);
-  return complaint_of(code, phrase("Unknown field {0}; allowed: {1}", *other, names), *other);
-}
-
 bool is_name(std::string_view text) {
   return !text.empty() && text.size() <= subscription_forms::name_length_max &&
          std::all_of(text.begin(), text.end(), [](char c) {
@@ -128,9 +119,7 @@ const Form<ServiceToken::Grant> grant_form = [] {
   using Grant = ServiceToken::Grant;
   return Form<Grant>{
       code::invalid_grant,
-      {[](const FormField& form, Grant& grant) {
-         if (const auto fault = fault_of_fields(form.body()))
-           form[fault->field].report(fault->phrase);
+      {[](const FormField&, Grant& grant) {
          grant.subjects = {"*"};
          grant.scopes = {Scope::subscriptions};
        },

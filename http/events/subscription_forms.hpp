@@ -16,11 +16,6 @@
 
 namespace usher::http {
 
-// A mistyped field is an error in every profile, because ignoring it widens the request:
-// {"subject":["ticket:*"]} is no reason to show everything, nor {"form":"now"} to begin anew.
-[[nodiscard]] std::optional<Complaint> fault_of_fields(const Body& body,
-                                                       ErrorCode code = code::invalid_subscription);
-
 // 1 to 64 of a-z, 0-9 and "-": of a subscription, or a service.
 [[nodiscard]] bool is_name(std::string_view text);
 

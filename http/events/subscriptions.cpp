@@ -277,11 +277,11 @@ void add_subscription_routes(Routes& routes) {
   routes.on("GET", "/api/subscriptions", list_subscriptions)
       .on("GET", "/api/subscriptions/:id", {get_subscription, subscription_in_path})
       .on("PUT", "/api/subscriptions/:id",
-          takes(definition_form(door.limits(), door.webhooks()), start_form),
+          takes_only(definition_form(door.limits(), door.webhooks()), start_form),
           {put_subscription, told_by}, replayed_by({replay_subscription, subscription_in_path}))
       .on("DELETE", "/api/subscriptions/:id", {delete_subscription, subscription_in_path})
-      .on("POST", "/api/subscriptions/:id/replay", takes(start_form), {post_replay, told_by})
-      .on("POST", "/api/subscriptions/:id/rotate", takes(overlap_form), {post_rotate, told_by},
+      .on("POST", "/api/subscriptions/:id/replay", takes_only(start_form), {post_replay, told_by})
+      .on("POST", "/api/subscriptions/:id/rotate", takes_only(overlap_form), {post_rotate, told_by},
           replayed_by({replay_rotation, subscription_in_path}));
 }
 

@@ -75,7 +75,7 @@ Reply delete_token(Context& context, const Request& request) {
 void add_token_routes(Routes& routes) {
   const Route post_token_route{post_token, token_only};
   routes.on("GET", "/api/admin/tokens", {list_tokens, operator_only, Paged{}})
-      .on("POST", "/api/admin/tokens", takes(grant_form), post_token_route,
+      .on("POST", "/api/admin/tokens", takes_only(grant_form), post_token_route,
           replayed_by(post_token_route))
       .on("DELETE", "/api/admin/tokens/:id", {delete_token, operator_only});
 }

@@ -31,6 +31,7 @@ struct FieldShape {
   std::vector<FieldShape> fields = {};    // of an object, or of the objects in a list
   std::size_t members_max = 0;            // of an object without `fields`, which takes any names
   bool is_extra = false;                  // tolerated, but not a field of the request
+  bool is_strict = false;                 // of a body: other fields are never ignored
 
   [[nodiscard]] const FieldShape* find(std::string_view field) const;
 };

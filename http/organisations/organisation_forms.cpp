@@ -20,12 +20,9 @@ const Form<MemberRole> role_form{
     code::invalid_organisation,
     {{"role",
       {},
-      as::Choice<MemberRole>{{{"owner", MemberRole::owner},
-                              {"manager", MemberRole::manager},
-                              {"editor", MemberRole::editor},
-                              {"box_office", MemberRole::box_office},
-                              {"door", MemberRole::door}},
-                             phrase("The role must be owner, manager, editor, box_office or door")},
+      as::named({MemberRole::owner, MemberRole::manager, MemberRole::editor, MemberRole::box_office,
+                 MemberRole::door},
+                phrase("The role must be owner, manager, editor, box_office or door")),
       itself}}};
 
 }  // namespace usher::http

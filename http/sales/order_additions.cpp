@@ -39,10 +39,8 @@ std::function<FieldShape()> answers_shape(FieldShape::Type type, std::optional<s
 }
 
 void read_ticket_answers(const FormField& list, Answers& answers) {
-  static const Form<Answers> any_names{std::nullopt, {}};
-  std::vector<FormField> tickets;
-  as::Objects{any_names, Order::tickets_max}.read(list, tickets);
-  for (const FormField& ticket : tickets) add_answers(ticket, ticket.index(), answers);
+  for (const FormField& ticket : as::objects_in(list, Order::tickets_max))
+    add_answers(ticket, ticket.index(), answers);
 }
 
 const Form<WantedExtra> extra_form{

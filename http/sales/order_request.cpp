@@ -19,11 +19,6 @@ constexpr std::size_t category_bytes_max = 1'000;
 
 Phrase wrong_size() { return phrase("An order must have 1 to {0} tickets", Order::tickets_max); }
 
-template <class AnId>
-std::optional<AnId> id_in(const JsonValue& value) {
-  return value.is_string() ? AnId::parse(value.text()) : std::nullopt;
-}
-
 void read_category(const FormField& field, WantedItem& item) {
   item.category = field.text();
   if (field.is_given() && (!field.is_string() || item.category.size() > category_bytes_max))
@@ -64,7 +59,7 @@ void add_chosen(const FormField& list, const std::string& category,
   if (!list.is_array()) return list.report(not_ids);
   if (items.size() + list.size() > Order::tickets_max) return list.report(wrong_size());
   for (const JsonValue& value : list.items()) {
-    const auto id = id_in<TicketId>(value);
+    const auto id = as::parse_id<TicketId>(value);
     if (!id) return list.report(not_ids);
     if (std::ranges::contains(items, id, &WantedItem::ticket))
       return list.report(phrase("Ticket {0} is listed twice", id->hex()));
@@ -144,7 +139,7 @@ const Form<OrderRequest> items_form{
 const Form<OrderRequest> order_form{code::invalid_order,
                                     {{"showId",
                                       [](const FormField& field, OrderRequest& order) {
-                                        order.show = order_request::id_in<ShowId>(field);
+                                        order.show = as::parse_id<ShowId>(field);
                                         if (field.is_given() && !order.show)
                                           field.report(phrase("ShowId must be the id of a show"));
                                       }},
@@ -152,11 +147,11 @@ const Form<OrderRequest> order_form{code::invalid_order,
                                     Reports::first};
 
 const Form<TicketId> single_ticket_form{
-    code::ticket_id_required, {{"ticketId", [](const FormField& field, TicketId& ticket) {
-                                  const auto id = TicketId::parse(field.as_text().value_or(""));
-                                  if (!id) return field.report(phrase("TicketId must be provided"));
-                                  ticket = *id;
-                                }}}};
+    std::nullopt,
+    {{"ticketId",
+      {},
+      as::CourseId<TicketId>{phrase("TicketId must be provided"), code::ticket_id_required},
+      itself}}};
 
 std::vector<std::string> order_fingerprint(const OrderRequest& wanted) {
   if (wanted.names_one_ticket()) return {wanted.items.front().ticket->hex()};

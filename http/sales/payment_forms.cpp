@@ -24,15 +24,11 @@ bool is_card_number(std::string_view text) {
   return digits >= digits_min && digits <= digits_max && sum % 10 == 0;
 }
 
-std::string text_or_number(const FormField& field) {
-  return field.is_boolean() ? "" : field.as_text().value_or("");
-}
-
 // A token takes precedence, whatever else the course's clients send with it.
 void read_method(const FormField& field, PaymentRequest& payment) {
   if (!payment.token.empty()) return;
   if (!field.is_given()) return field.sibling("token").report(phrase("Token must be provided"));
-  payment.token = text_or_number(field);
+  payment.token = field.text_or_number();
   if (!payment.token.starts_with("pm_"))
     field.report(phrase("PaymentMethod must be an id that starts with pm_"));
 }
@@ -45,15 +41,9 @@ void check_token(const FormField& form, PaymentRequest& payment) {
     form["token"].report(code::token_too_long, phrase("Token is too long"));
 }
 
-// The default is the whole order, so a field that is not understood is an error in every profile.
-Form<RefundRequest>::Row no_other_fields(Phrase message) {
-  return [message = std::move(message)](const FormField& form, RefundRequest&) {
-    if (!form.is_object() || form.body().other_name()) form.report(message);
-  };
-}
-
-std::optional<TicketId> parse_ticket(const JsonValue& value) {
-  return value.is_string() ? TicketId::parse(value.text()) : std::nullopt;
+// The default is the whole order, so another body must not count as {}.
+void require_object(const FormField& form, RefundRequest&) {
+  if (!form.is_object()) form.report(phrase("The body must be an object"));
 }
 
 Form<RefundRequest>::Row ticket_ids() {
@@ -61,8 +51,9 @@ Form<RefundRequest>::Row ticket_ids() {
       phrase("TicketIds must be a list of 1 to {0} ticket ids", refund_tickets_max);
   return {"ticketIds",
           {},
-          as::Values<TicketId>{
-              {1, refund_tickets_max, cause, as::optional}, parse_ticket, as::Duplicates::allowed},
+          as::Values<TicketId>{{1, refund_tickets_max, cause, as::optional},
+                               as::parse_id<TicketId>,
+                               as::Duplicates::allowed},
           [](RefundRequest& refund, std::vector<TicketId> ids) {
             std::ranges::sort(ids);
             ids.erase(std::ranges::unique(ids).begin(), ids.end());
@@ -97,38 +88,32 @@ const Form<PaymentRequest> payment_form{
       {},
       as::described(FieldShape::Type::text, 1),
       [](const FormField& field, PaymentRequest& payment) {
-        payment.token = payment_forms::text_or_number(field);
+        payment.token = field.text_or_number();
       }},
      {"paymentMethod", payment_forms::read_method},
      payment_forms::check_token,
-     {"orderId", [](const FormField& field, PaymentRequest& payment) {
-        const auto id = OrderId::parse(field.as_text().value_or(""));
-        if (!id) return field.report(code::order_id_required, phrase("OrderId must be provided"));
-        payment.order = *id;
-      }}}};
+     {"orderId",
+      {},
+      as::CourseId<OrderId>{phrase("OrderId must be provided"), code::order_id_required},
+      &PaymentRequest::order}}};
 
 const Form<RefundRequest> refund_form{
     code::invalid_refund,
-    {payment_forms::no_other_fields(phrase(
-         "The body must be an object with no fields other than ticketIds, relist and amount")),
+    {payment_forms::require_object,
      {"relist", phrase("Relist"), as::Flag{}, &RefundRequest::relist},
      payment_forms::ticket_ids(),
      {"amount", payment_forms::read_amount}},
     Reports::first};
 
-const Form<RefundRequest> void_form{
-    code::invalid_refund,
-    {payment_forms::no_other_fields(
-         phrase("The body must be an object with no fields other than ticketIds and reason")),
-     payment_forms::ticket_ids(),
-     {reason_form, payment_forms::read_void_reason}},
-    Reports::first};
+const Form<RefundRequest> void_form{code::invalid_refund,
+                                    {payment_forms::require_object,
+                                     payment_forms::ticket_ids(),
+                                     {reason_form, payment_forms::read_void_reason}},
+                                    Reports::first};
 
 const Form<RefundRequest> relist_form{
     code::invalid_refund,
-    {payment_forms::no_other_fields(
-         phrase("The body must be an object with no fields other than ticketIds")),
-     payment_forms::ticket_ids(),
+    {payment_forms::require_object, payment_forms::ticket_ids(),
      [](const FormField&, RefundRequest& refund) { refund.only_relists = true; }},
     Reports::first};
 

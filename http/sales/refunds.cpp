@@ -125,12 +125,12 @@ Reply list_refunds(Context& context, const Request&, const SaleAccess& sale) {
 
 void add_refund_routes(Routes& routes) {
   routes
-      .on("POST", "/api/orders/:id/refunds", takes(refund_form),
+      .on("POST", "/api/orders/:id/refunds", takes_only(refund_form),
           {post_refund, refunder_of, strict_body}, claims_key)
       .on("GET", "/api/orders/:id/refunds", {list_refunds, access_sale})
-      .on("POST", "/api/orders/:id/void", takes(void_form),
+      .on("POST", "/api/orders/:id/void", takes_only(void_form),
           {std::bind_front(change_tickets, &void_form), access_sale}, replayed_by(replay_sale))
-      .on("POST", "/api/orders/:id/relist", takes(relist_form),
+      .on("POST", "/api/orders/:id/relist", takes_only(relist_form),
           {std::bind_front(change_tickets, &relist_form), access_sale}, replayed_by(replay_sale));
 }
 

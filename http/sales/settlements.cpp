@@ -110,17 +110,13 @@ void read_note(const FormField& field, Settlement& settlement) {
 const Form<Settlement> settlement_form{
     code::invalid_settlement,
     {{"orderId",
-      [](const FormField& field, Settlement& settlement) {
-        const auto id = OrderId::parse(field.as_text().value_or(""));
-        if (!id) return field.report(phrase("OrderId must be provided"));
-        settlement.order = *id;
-      }},
+      {},
+      as::CourseId<OrderId>{phrase("OrderId must be provided"), code::invalid_settlement},
+      &Settlement::order},
      {"verdict",
       {},
-      as::Choice<Order::Verdict>{{{"captured", Order::Verdict::captured},
-                                  {"not_charged", Order::Verdict::not_charged},
-                                  {"refunded", Order::Verdict::refunded}},
-                                 phrase("Verdict must be captured, not_charged or refunded")},
+      as::named({Order::Verdict::captured, Order::Verdict::not_charged, Order::Verdict::refunded},
+                phrase("Verdict must be captured, not_charged or refunded")),
       &Settlement::verdict},
      {"charge", {}, as::described(FieldShape::Type::text, {}, charge_bytes_max), read_charge},
      {"note", {}, as::described(FieldShape::Type::text, {}, note_bytes_max), read_note},

@@ -9,6 +9,7 @@ sys.path[:0] = [str(ROOT / "tests/routes")]
 
 from drawing import hall, row, stage  # noqa: E402
 from operations import OPERATIONS  # noqa: E402
+from shared_shop import SharedShop  # noqa: E402
 
 QUESTIONS = [{"id": "meal", "text": "Meal"}, {"id": "seat", "text": "Needs", "perTicket": True}]
 
@@ -77,6 +78,18 @@ class UnknownNames(Shop):
         self.assert_refused(self.seller.call("PUT", f"productions/{production['id']}",
                                              dates=["2037-06-15T19:30"]), "invalid_show", "dates")
 
+    def test_so_can_what_was_stored(self):
+        other = self.seller.publish(startsAt="2037-06-15T19:30")
+        season = {"name": "Spring", "showIds": [self.show, other],
+                  "prices": [{"category": "Floor", "price": 30}]}
+        for caller, path, body in (
+                (self.seller, f"seasons/{'5' * 24}", season),
+                (self.operator, "admin/shop", {"name": "Town Tickets", "colour": "#0b5d52"}),
+                (self.operator, "subscriptions/sales", {"subjects": ["order:*"]})):
+            with self.subTest(path):
+                stored = caller.does("PUT", path, **body)
+                self.assertEqual(caller.tries("PUT", path, **stored), "200")
+
     def test_a_read_only_field_alone_is_refused(self):
         self.assert_refused(self.seller.call("PUT", f"shows/{self.show}", capacity=9),
                             "unknown_field", "capacity", "read-only")
@@ -96,6 +109,36 @@ class UnknownNames(Shop):
             with self.subTest(field):
                 self.assert_refused(self.seller.call("PUT", f"shows/{show}", **edit),
                                     "invalid_show", field, "appears twice")
+        production = {"title": "Hamlet", "venue": "Hall", "timeZone": "UTC"}
+        made = self.seller.does("POST", "productions", dates=[SHOW["startsAt"]], **production)
+        for method, path, body in (
+                ("POST", "shows", SHOW),
+                ("POST", f"shows/{show}/copy", {"startsAt": "2037-07-14T19:30"}),
+                ("POST", "productions", production | {"dates": [SHOW["startsAt"]]}),
+                ("PUT", f"productions/{made['id']}", {})):
+            with self.subTest(path):
+                self.assert_refused(self.seller.call(method, path, categories=[box, box], **body),
+                                    "invalid_show", "categories[1].name", '"Box" appears twice')
+
+
+class CourseProfile(SharedShop):
+    settings = {"server.profile": "course"}
+
+    def test_a_mistyped_field_never_widens_a_request(self):
+        [ticket] = self.ann.book(self.seller.publish())
+        order, one = f"orders/{ticket['orderId']}", {"ticketId": ticket["id"]}
+        self.operator.does("PUT", "subscriptions/sales", subjects=["*"])
+        for caller, method, path, body in (
+                (self.seller, "POST", f"{order}/refunds", one),
+                (self.seller, "POST", f"{order}/void", one | {"reason": "Lost"}),
+                (self.seller, "POST", f"{order}/relist", one),
+                (self.operator, "POST", "admin/tokens", {"service": "crm", "subject": ["a:*"]}),
+                (self.operator, "PUT", "subscriptions/new", {"subjects": ["*"], "form": "now"}),
+                (self.operator, "POST", "subscriptions/sales/replay", {"form": "now"})):
+            with self.subTest(path):
+                [error] = caller.call(method, path, **body).json["errors"]
+                self.assertRegex(error["message"], "^There is no field .* Did you mean")
+        self.assertEqual(self.ann.tries("POST", "tickets", title="A", price=5, zzz=1), "201")
 
 
 class FieldsThatDoNotApply(Shop):

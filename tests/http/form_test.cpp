@@ -81,7 +81,6 @@ TEST_CASE("unknown names are noted with their paths, and their values are droppe
   for (const auto& each : sent.document()->unknown) paths.push_back(each.prefix + each.name);
   CHECK(paths == std::vector<std::string>{"b", "guests[1].nam", "a"});
   CHECK(sent.body().names() == std::vector<std::string_view>{"guests"});
-  CHECK(sent.body().other_name() == "a");
 }
 
 TEST_CASE("a value of the wrong kind keeps only its kind, and whether it is empty") {

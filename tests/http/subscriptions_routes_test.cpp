@@ -478,11 +478,11 @@ TEST_CASE("what is asked of a subscription is checked, and every limit is one") 
   // As {} it was a replay from the start.
   CHECK(post("replay", Json::array({"now"})).codes() == Errors{"malformed_json"});
   CHECK(post("replay", {{"from", ""}}).status == 400);
-  CHECK(post("replay", {{"form", "now"}}).codes() == Errors{"invalid_subscription"});
-  CHECK(post("rotate", {{"overlap", 0}}).codes() == Errors{"invalid_subscription"});
-  CHECK(post("next", {{"wait", 4}}).codes() == Errors{"invalid_subscription"});
+  CHECK(post("replay", {{"form", "now"}}).codes() == Errors{"unknown_field"});
+  CHECK(post("rotate", {{"overlap", 0}}).codes() == Errors{"unknown_field"});
+  CHECK(post("next", {{"wait", 4}}).codes() == Errors{"unknown_field"});
   CHECK(post("nack", {{"leases", {"1.1.1.1.1.1"}}, {"pause", 4}}).codes() ==
-        Errors{"invalid_subscription"});
+        Errors{"unknown_field"});
   CHECK(post("next", {{"limit", 4}}).status == 400);
   CHECK(post("next", {{"waitMs", 5}}).status == 400);
   for (const Json& leases : {Json{}, Json::array(), Json{"1.2"}, Json{"1", "2", "3", "4"}})
