@@ -214,10 +214,11 @@ RouteTask<> record(const Write& write, Context& context, const Request& request,
   const std::string digest = caller.user ? "" : api_key_digest(bearer_token(request).value_or(""));
   for (const Organisation::ApiKey& key : organisation.keys)
     if (key.digest == digest) action.key = key.id.hex();
-  if (const auto body = json_body(context, request); body && write.owner == Owner::organisation &&
-                                                     write.needs_recent_sign_in &&
-                                                     request.method != "DELETE")
-    if (const auto role = role_form.read(*body)) action.role = *role;
+  // Other bodies are not parsed: a plan can be large, and this is a network thread.
+  if (write.owner == Owner::organisation && write.needs_recent_sign_in &&
+      request.method != "DELETE")
+    if (const auto role = role_form.read(json_body(context, request).value_or(Body{})))
+      action.role = *role;
   const std::string target = target_of(write, request, response);
   const auto key = co_await key_of(request, context.options.idempotency_key_length_max);
   std::optional<OnceKey> once;
