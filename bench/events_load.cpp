@@ -241,6 +241,6 @@ int main(int count, char** words) {
     std::fprintf(stderr, "usher-events: %s\n", error.what());
     return 1;
   }
-  nats_Close();
+  nats_CloseAndWait(5'000);  // as in examples/nats/bridge.cpp
   return 0;
 }

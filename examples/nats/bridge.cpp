@@ -33,6 +33,7 @@ constexpr std::chrono::seconds pause_after_fault{1};
 constexpr int members_at_once = 4, batch = 250;  // as many as the shop gives at a time
 constexpr int shop_wait_ms = 5'000;              // for the next events
 constexpr int once_wait_ms = 1'000;
+constexpr int close_wait_ms = 5'000;
 constexpr std::chrono::seconds once_patience{40};  // longer than a lease lasts
 constexpr int too_large_pause_ms = 600'000;
 
@@ -224,6 +225,7 @@ int main(int argc, char** argv) {
     say(std::string{"usher-nats: "} + error.what());
     status = 1;
   }
-  nats_Close();
+  // Without the wait, the library frees its lock at exit while its last thread may still take it.
+  nats_CloseAndWait(close_wait_ms);
   return status;
 }
