@@ -164,6 +164,10 @@ TEST_CASE("a second disk is lost before the first new one has a vote: the last o
   shop.kill(2);
   lose_disk(shop.data(2));
   shop.start(2);
+  // It hardly runs during the next step, so on a busy machine it could not ask to rejoin then.
+  REQUIRE(eventually([&] {
+    return has(Client{shop.port(2)}.get("/readyz").text, "belongs to a running cluster");
+  }));
   REQUIRE(eventually([&] {
     ::kill(shop[2].pid(), SIGSTOP);
     const bool is_replaced = ask_cluster(shop[1], {"replace", "2"}).status == 0;

@@ -198,7 +198,7 @@ test(
     await challenge.getByRole('button', { name: 'Complete' }).click();
     await page.getByText('The tickets are yours').waitFor({ timeout: 90_000 });
     await page.getByRole('heading', { level: 1, name: 'Autumn season' }).waitFor();
-    expect(await page.getByRole('article').first().textContent()).toContain('€320.00');
+    await expect.poll(() => page.getByRole('article').first().textContent()).toContain('€320.00');
     await page.reload();
     await openNight(page, 'Faust');
     await page.getByRole('img', { name: 'QR code for Faust' }).first().waitFor();
