@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <map>
 
+#include "actors/market/domain/sales/kept_amounts.hpp"
 #include "actors/market/domain/sales/order_change.hpp"
 #include "actors/market/domain/sales/position.hpp"
 
@@ -133,10 +134,11 @@ Order::TellSeats Order::outcome_for_seats(const State& state) {
   TellSeats tell{state.show->id, {}, state.resale.has_value()};
   for (const OrderedSeat& seat : state.show->seats)
     tell.tickets.push_back({seat.ticket, state.status == Status::complete, state.ended_at});
+  KeptAmounts kept{state};
   for (const TicketReturn& returned : state.returns) {
     if (returned.to_reseller) continue;
     tell.tickets.push_back(outcome_of_return(returned));
-    if (kept_from_refund(state, returned.ticket) != Money{}) tell.tickets.back().voids = true;
+    if (kept.of(returned.ticket) != Money{}) tell.tickets.back().voids = true;
   }
   return tell;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "actors/market/domain/sales/basket_money.hpp"
+#include "actors/market/domain/sales/kept_amounts.hpp"
 #include "base/invariant.hpp"
 
 namespace usher {
@@ -49,13 +50,6 @@ Returns returns_of(const Order::State& order, const Payment& payment) {
   return sums;
 }
 
-bool is_standing_request(const Refund& refund) {
-  const bool is_requested = refund.origin == Refund::Origin::seller ||
-                            refund.origin == Refund::Origin::shop_operator ||
-                            refund.origin == Refund::Origin::holder;
-  return is_requested && !refund.attempt && !refund.is_refused();
-}
-
 bool pays_debt(const Refund& refund) {
   return refund.attempt || refund.origin == Refund::Origin::manual;
 }
@@ -70,12 +64,13 @@ ResaleStanding standing_of(const Order::State& order, const Payment& payment) {
   return payment.books->resale.value_or(ResaleStanding{});
 }
 
-std::int64_t due_for_line(const Order::State& order, const Payment& payment, const LineItem& line) {
+std::int64_t due_for_line(const Order::State& order, const Payment& payment, const LineItem& line,
+                          KeptAmounts& kept) {
   const TicketResale* resale = order.find_resale(line.ticket);
   const std::int64_t proceeds = resale ? resale->refund_of(line.price).minor : 0;
   // After a restore, a ticket can be both refunded in part and resold.
   if (is_promised(payment, line.ticket) || is_forfeited(order, line.ticket))
-    return std::max(proceeds, line.price.minor - kept_from_refund(order, line.ticket).minor);
+    return std::max(proceeds, line.price.minor - kept.of(line.ticket).minor);
   if (resale) return proceeds;
   const TicketReturn* returned = order.find_return(line.ticket);
   if (returned && returned->void_reason) return 0;
@@ -97,7 +92,8 @@ std::int64_t granted_of(const Order::State& order, const Payment& payment) {
       contributions_of(payment).empty())
     return 0;
   std::int64_t sum = 0;
-  for (const LineItem& line : order.items()) sum += due_for_line(order, payment, line);
+  KeptAmounts kept{order};
+  for (const LineItem& line : order.items()) sum += due_for_line(order, payment, line, kept);
   for (const Refund& refund : payment.refunds)
     if (is_standing_request(refund) && refund.tickets.empty()) sum += refund.amount.minor;
   return sum;
@@ -183,16 +179,6 @@ std::optional<Money> unapplied_amount(const Payment& payment) {
 
 std::int64_t credited_of(const Payment& payment) {
   return payment.books ? payment.books->credited.minor : 0;
-}
-
-// The fee, and what earlier amounts had refunded of the line.
-Money kept_from_exchange(const Order::State& order, const Contribution& exchange,
-                         const TicketId& ticket) {
-  std::vector<Money> prices;
-  Money kept{-exchange.amount.minor};
-  for (const OrderedSeat& line : order.show.value().seats)
-    kept.minor += prices.emplace_back(exchange.names(line.ticket) ? line.price : Money{}).minor;
-  return spread(kept, prices)[order.position_of(ticket).value()];
 }
 
 void add_basket_postings(const Order::State& order, const Payment& payment, Balances& position) {
@@ -332,28 +318,12 @@ bool is_promised(const Order::Payment& payment, const TicketId& ticket) {
   if (const Contribution* exchange = contribution_with(payment, ticket))
     return exchange->is_committed;
   return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
-    return position_rules::is_standing_request(refund) && refund.names(ticket);
+    return is_standing_request(refund) && refund.names(ticket);
   });
 }
 
-// The first request decides, because a later one only repeats a refund that has bounced.
 Money kept_from_refund(const Order::State& order, const TicketId& ticket) {
-  const Order::Payment* payment = order.captured_payment();
-  if (!payment) return {};
-  if (const Contribution* exchange = contribution_with(*payment, ticket))
-    return position_rules::kept_from_exchange(order, *exchange, ticket);
-  const auto refund = std::ranges::find_if(payment->refunds, [&](const Refund& each) {
-    return position_rules::is_standing_request(each) && each.names(ticket);
-  });
-  if (refund == payment->refunds.end() || !refund->kept) return {};
-  std::vector<Money> prices;
-  std::size_t position = 0;
-  for (const LineItem& line : order.items()) {
-    if (line.ticket == ticket) position = prices.size();
-    const bool bears_fee = !refund->by_buyer || !order.is_extra(line.ticket);
-    prices.push_back(refund->names(line.ticket) && bears_fee ? line.price : Money{});
-  }
-  return std::min(spread(*refund->kept, prices)[position], prices[position]);
+  return KeptAmounts{order}.of(ticket);
 }
 
 bool is_paid_as_debt(const Order::Payment& payment, const TicketId& ticket) {
@@ -529,9 +499,10 @@ std::vector<Money> kept_by_line(const Order::State& order) {
   std::vector<Money> prices;
   std::vector<Money> left;
   std::int64_t all_left = 0;
+  KeptAmounts fees{order};
   for (const LineItem& line : order.items()) {
     prices.push_back(line.price);
-    left.push_back({line.price.minor - position_rules::due_for_line(order, payment, line)});
+    left.push_back({line.price.minor - position_rules::due_for_line(order, payment, line, fees)});
     all_left += left.back().minor;
   }
   return spread({kept}, kept <= all_left ? left : prices);
