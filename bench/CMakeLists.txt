@@ -9,6 +9,9 @@ usher_unity(usher-load)
 add_test(NAME load_self_test COMMAND usher-load self-test)
 set_tests_properties(load_self_test PROPERTIES TIMEOUT 60 LABELS long)
 
+add_library(usher_paced_clock MODULE paced_clock.cpp)
+target_link_libraries(usher_paced_clock PRIVATE usher_flags ${CMAKE_DL_LIBS})
+
 # The limit of cpp-httplib: a constant.
 add_executable(bare-httplib peers/bare/constant_httplib.cpp)
 target_link_libraries(bare-httplib PRIVATE usher_flags dep_httplib)

@@ -48,7 +48,7 @@ bench() {  # [SCENARIO] [its arguments]
       cost)
         need_node
         build_web
-        targets=(--target usher)
+        targets=(--target usher usher_paced_clock)
         ;;
       season | subscribers) targets=(--target usher) ;;
       archive) targets=(--target usher usher-fill) ;;

@@ -1,13 +1,25 @@
-"""Counts the instructions, allocations and written bytes of a process that runs under callgrind."""
+"""Counts the instructions, some calls and the written bytes of a process under callgrind."""
+import functools
+import os
 import re
+import shutil
+from collections import Counter
 from collections.abc import Iterable
 from pathlib import Path
 
 from .processes import BenchError, run_once
 
 INSTRUCTIONS, ALLOCATIONS, BYTES_WRITTEN = "Instructions", "Allocations", "Bytes written"
-ALLOCATOR = re.compile(r"(malloc|calloc|realloc|aligned_alloc|memalign|posix_memalign)(@.*)?$"
-                       r"|operator new(\[\])?\(unsigned long(, std::[^)]*)?\)")
+MESSAGES, COMMITS, KEYS = "Messages", "Commits", "Stored keys"
+# The functions whose calls are counted.
+CALLS = {
+    ALLOCATIONS: re.compile(
+        r"(malloc|calloc|realloc|aligned_alloc|memalign|posix_memalign)(@.*)?$"
+        r"|operator new(\[\])?\(unsigned long(, std::[^)]*)?\)"),
+    MESSAGES: re.compile(r"caf::scheduled_actor::enqueue\("),
+    COMMITS: re.compile(r"fdatasync$"),
+    KEYS: re.compile(r"rocksdb::MemTable::Add\("),
+}
 
 
 def launcher(folder: Path) -> list[str]:
@@ -17,27 +29,33 @@ def launcher(folder: Path) -> list[str]:
             f"--callgrind-out-file={folder / 'dump'}", f"--vgdb-prefix={folder / 'vgdb'}"]
 
 
-def read_dump(lines: Iterable[str]) -> tuple[int, int]:
-    """Returns instructions and allocations. An allocator's call of another is no allocation."""
-    instructions, allocations, caller, callee = None, 0, "", ""
+@functools.cache
+def counter_of(function: str) -> str | None:
+    return next((name for name, pattern in CALLS.items() if pattern.match(function)), None)
+
+
+def read_dump(lines: Iterable[str]) -> Counter[str]:
+    """An allocator's call of another is no allocation, and likewise for the other calls."""
+    counts: Counter[str] = Counter()
+    caller = callee = None
     for line in lines:
         if line.startswith("fn="):
-            caller = line[3:].rstrip()
+            caller = counter_of(line[3:].rstrip())
         elif line.startswith("cfn="):
-            callee = line[4:].rstrip()
-        elif line.startswith("calls=") and ALLOCATOR.match(callee) and not ALLOCATOR.match(caller):
-            allocations += int(line[6:].split()[0])
+            callee = counter_of(line[4:].rstrip())
+        elif line.startswith("calls=") and callee and callee != caller:
+            counts[callee] += int(line[6:].split()[0])
         elif line.startswith("totals:"):
-            instructions = int(line.split()[1])
-    if instructions is None:
+            counts[INSTRUCTIONS] = int(line.split()[1])
+    if INSTRUCTIONS not in counts:
         raise BenchError("callgrind's dump is incomplete")
-    return instructions, allocations
+    return counts
 
 
 class Callgrind:
     def __init__(self, pid: int, folder: Path) -> None:
         self.pid, self.folder = pid, folder
-        self.totals = dict.fromkeys((INSTRUCTIONS, ALLOCATIONS, BYTES_WRITTEN), 0.0)
+        self.totals = dict.fromkeys((INSTRUCTIONS, *CALLS, BYTES_WRITTEN), 0.0)
         self.tell("instrumentation", "on")
         self.written_at_dump = self.written()
 
@@ -56,8 +74,9 @@ class Callgrind:
         self.written_at_dump = self.written()
         for dump in self.folder.glob("dump.*"):
             with dump.open(errors="replace") as lines:
-                instructions, allocations = read_dump(lines)
+                for name, count in read_dump(lines).items():
+                    self.totals[name] += count
+            if kept := os.environ.get("USHER_KEEP_DUMPS"):
+                shutil.copy(dump, Path(kept) / f"callgrind.{self.pid}{dump.suffix}")
             dump.unlink()
-            self.totals[INSTRUCTIONS] += instructions
-            self.totals[ALLOCATIONS] += allocations
         return dict(self.totals)
