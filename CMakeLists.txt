@@ -96,14 +96,14 @@ usher_layer(usher_codec
             LINK usher_domain usher_runtime_codec)
 # Who has which event of a subscription: pure.
 usher_layer(usher_subscriptions FOLDERS actors/market/events/subscriptions LINK usher_codec)
-# Separate, so that only the server loads Pango and cairo.
+# Separate, so that only the server loads the libraries that print.
 usher_layer(usher_mailer FOLDERS actors/market/mail/printing
             FILES actors/market/mail/mailer.cpp actors/market/mail/printer_pool.cpp
                   actors/market/mail/mail_printer.cpp
-            LINK usher_actors dep_asio dep_printing)
+            LINK usher_actors dep_asio dep_isal dep_printing)
 usher_layer(usher_actors FILES actors/market/*.cpp
             LINK usher_runtime usher_subscriptions dep_crypto dep_cctz dep_csv dep_curl dep_json
-                 dep_icu_formats dep_oath)
+                 dep_icu_formats dep_oath dep_sodium)
 usher_layer(usher_config FOLDERS config LINK usher_base dep_toml)
 # The web's engine: it would serve any application.
 usher_layer(usher_front FOLDERS http/front http/front/net http/front/protocol http/front/sse

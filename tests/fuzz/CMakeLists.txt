@@ -58,7 +58,7 @@ if(USHER_FUZZ AND CMAKE_CXX_COMPILER_ID MATCHES "Clang")
                          -fno-sanitize-recover=undefined)
   target_link_options(usher_fuzzed PUBLIC -fsanitize=fuzzer,address,undefined)
   target_link_libraries(usher_fuzzed PUBLIC usher_flags dep_icu dep_json dep_crypto dep_toml
-                        dep_asio dep_cctz dep_cmark dep_csv dep_curl dep_isal dep_zxcvbn
+                        dep_asio dep_cctz dep_cmark dep_csv dep_curl dep_isal dep_sodium dep_zxcvbn
                         Threads::Threads ${CMAKE_DL_LIBS})
   # Debian's asio does not detect that Clang has standard coroutines.
   target_compile_definitions(usher_fuzzed PUBLIC ASIO_HAS_CO_AWAIT=1 ASIO_HAS_STD_COROUTINE=1)

@@ -204,7 +204,10 @@ inline Offences libraries_out_of_place(const File& file) {
       {"caf/", {"actors", "examples", "cli", "server", "main.cpp", "tests", "bench"}},
       {"rocksdb/", {"persistence", "tests", "bench"}, true, "persistence/rocksdb/rocksdb_"},
       {"httplib.h", {"cli", "server", "examples/nats", "tests", "bench"}, true},
-      {"isa-l/", {"persistence"}, true},
+      {"isa-l/", {"persistence", "actors/market/mail/printing"}, true},
+      {"qpdf/", {"actors/market/mail/printing"}},
+      {"pango/", {"actors/market/mail/printing"}},
+      {"sodium.h", {"actors/market/admission"}, true},
       {"toml++/", {"config"}, true},
       {"unicode/", {"base", "actors/market/language"}, true},
       {"jwt.h", {"tests"}, true},
@@ -220,7 +223,7 @@ inline Offences libraries_out_of_place(const File& file) {
       {"spdlog/", {"base/log"}, true},
       {"CLI/", {"cli", "service", "main.cpp", "examples", "bench", "tests"}, true},
       {"doctest/", {"tests"}},
-      {"dlfcn.h", {"consensus", "tests"}},
+      {"dlfcn.h", {"consensus", "tests", "bench"}},
   };
   if (!file.is_cpp()) return {};
   Offences offences;

@@ -1,12 +1,10 @@
 #include "actors/market/admission/ticket_code.hpp"
 
-#include <openssl/err.h>
-#include <openssl/evp.h>
 #include <openssl/rand.h>
 #include <openssl/sha.h>
+#include <sodium.h>
 
 #include <algorithm>
-#include <memory>
 
 #include "actors/market/core/sealing.hpp"
 #include "actors/runtime/codec/forms.hpp"
@@ -23,26 +21,22 @@ constexpr std::string_view signing_context = "usher ticket 1";
 constexpr std::string_view staff_prefix = "door_";
 constexpr std::string_view base32_digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
-using Key = std::unique_ptr<EVP_PKEY, decltype(&EVP_PKEY_free)>;
-using Digest = std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)>;
+// libsodium's form of a private key: the seed, and then the public key.
+using KeyPair = std::array<std::uint8_t, crypto_sign_ed25519_SECRETKEYBYTES>;
 
-Key private_key(const std::array<std::uint8_t, 32>& seed) {
-  Key key{EVP_PKEY_new_raw_private_key(EVP_PKEY_ED25519, nullptr, seed.data(), seed.size()),
-          EVP_PKEY_free};
-  INVARIANT(key != nullptr);
-  return key;
-}
-
-// Deriving a key takes as long as a signature, and nearly all codes have the same one.
-EVP_PKEY* signing_key(const std::array<std::uint8_t, 32>& seed) {
-  thread_local std::array<std::uint8_t, 32> last_seed{};
-  thread_local Key key{nullptr, EVP_PKEY_free};
-  if (!key || CRYPTO_memcmp(seed.data(), last_seed.data(), seed.size()) != 0) {
-    key = private_key(seed);
-    last_seed = seed;
+// Deriving a key takes as long as a signature, and nearly all codes have the same one. The stored
+// public key is not used, because signing with a wrong one would reveal the private key.
+const KeyPair& key_pair(const std::array<std::uint8_t, 32>& seed) {
+  thread_local std::optional<KeyPair> pair;
+  if (!pair || sodium_memcmp(seed.data(), pair->data(), seed.size()) != 0) {
+    std::array<std::uint8_t, crypto_sign_ed25519_PUBLICKEYBYTES> public_key{};
+    crypto_sign_ed25519_seed_keypair(public_key.data(), pair.emplace().data(), seed.data());
   }
-  return key.get();
+  return *pair;
 }
+
+// libsodium asks for this before any other call.
+[[maybe_unused]] const int sodium_state = sodium_init();
 
 std::array<std::uint8_t, 32> secret() {
   std::array<std::uint8_t, 32> bytes{};
@@ -113,32 +107,16 @@ TicketCode TicketCode::sign(const SigningKey& signer, const TicketId& ticket_id,
   INVARIANT(signer.has_seed());
   TicketCode code{signer.number(), ticket_id, code_id};
   const std::string message = code_format::payload_after(code_format::signing_context, code).take();
-  EVP_PKEY* secret = code_format::signing_key(signer.seed);
-  const code_format::Digest digest{EVP_MD_CTX_new(), EVP_MD_CTX_free};
-  std::size_t size = code.signature.size();
-  const bool is_signed = digest &&
-                         EVP_DigestSignInit(digest.get(), nullptr, nullptr, nullptr, secret) == 1 &&
-                         EVP_DigestSign(digest.get(), code.signature.data(), &size,
-                                        code_format::unsigned_data(message), message.size()) == 1;
-  INVARIANT(is_signed);
+  crypto_sign_ed25519_detached(code.signature.data(), nullptr, code_format::unsigned_data(message),
+                               message.size(), code_format::key_pair(signer.seed).data());
   return code;
 }
 
 bool TicketCode::is_signed_by(const SigningKey& signer) const {
   const std::string message =
       code_format::payload_after(code_format::signing_context, *this).take();
-  const code_format::Key known{
-      EVP_PKEY_new_raw_public_key(EVP_PKEY_ED25519, nullptr, signer.public_key.data(),
-                                  signer.public_key.size()),
-      EVP_PKEY_free};
-  const code_format::Digest digest{EVP_MD_CTX_new(), EVP_MD_CTX_free};
-  const bool is_valid =
-      known && digest &&
-      EVP_DigestVerifyInit(digest.get(), nullptr, nullptr, nullptr, known.get()) == 1 &&
-      EVP_DigestVerify(digest.get(), signature.data(), signature.size(),
-                       code_format::unsigned_data(message), message.size()) == 1;
-  if (!is_valid) ERR_clear_error();  // TLS connections share this thread's error queue
-  return is_valid;
+  return crypto_sign_ed25519_verify_detached(signature.data(), code_format::unsigned_data(message),
+                                             message.size(), signer.public_key.data()) == 0;
 }
 
 std::string door_reference(const TicketKeys::State& keys, const TicketId& id,
@@ -160,10 +138,7 @@ std::string door_reference(const TicketKeys::State& keys, const TicketId& id,
 
 SigningKey signing_key_from(const std::array<std::uint8_t, 32>& seed) {
   SigningKey key{seed};
-  std::size_t size = key.public_key.size();
-  const int derived = EVP_PKEY_get_raw_public_key(code_format::private_key(seed).get(),
-                                                  key.public_key.data(), &size);
-  INVARIANT(derived == 1);
+  crypto_sign_ed25519_sk_to_pk(key.public_key.data(), code_format::key_pair(seed).data());
   return key;
 }
 

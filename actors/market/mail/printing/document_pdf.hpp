@@ -29,7 +29,7 @@ struct PrintedDocument {
 
 using Printout = std::variant<std::vector<PrintedTicket>, PrintedDocument>;
 
-// Call it on a worker. Returns an empty string on failure.
+// Call it on a worker. It throws on failure.
 [[nodiscard]] std::string document_pdf(const PrintedDocument& document);
 
 }  // namespace usher

@@ -1,4 +1,4 @@
-// Tickets as a PDF with one A4 page each. Pango shapes the text and picks fonts for its script.
+// Tickets as a PDF with one A4 page each.
 #pragma once
 
 #include <memory>
@@ -25,7 +25,7 @@ struct PrintedTicket {
   bool is_test = false;                     // its facts and its note say so
 };
 
-// Takes milliseconds: call it on a worker. Returns an empty string on failure.
+// Call it on a worker. It throws on failure.
 [[nodiscard]] std::string ticket_pdf(const std::vector<PrintedTicket>& tickets);
 
 }  // namespace usher
