@@ -5,7 +5,6 @@ import http.client
 import itertools
 import json
 import mmap
-import os
 import random
 import threading
 import time
@@ -18,7 +17,7 @@ from typing import Any
 from . import callgrind, scenario, setup
 from .client import Client, token_for
 from .guest import connect
-from .processes import BenchError, wait_for
+from .processes import BenchError, cpu_seconds, wait_for
 from .shows import CATEGORY, publish_show
 from .step_cost import Counts
 from .systems import ROOT, System
@@ -58,14 +57,10 @@ class PacedClock:
 
 
 def await_idle(pid: int) -> None:
-    def cpu_s() -> float:
-        fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-        return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-
     def is_idle() -> bool:
-        before = cpu_s()
+        before = cpu_seconds(pid)
         time.sleep(IDLE_S)
-        return cpu_s() - before < IDLE_S * IDLE_CPU_SHARE_MAX
+        return cpu_seconds(pid) - before < IDLE_S * IDLE_CPU_SHARE_MAX
 
     wait_for("the node to become idle", is_idle, 0)
 

@@ -61,6 +61,11 @@ def run_once(command: list[str], **options) -> str:
     return done.stdout
 
 
+def cpu_seconds(pid: int) -> float:
+    fields = Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
+    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+
 def wait_for(what: str, is_done: Callable[[], object], pause: float = 0.1) -> float:
     """Returns the seconds that it took."""
     start = time.monotonic()
