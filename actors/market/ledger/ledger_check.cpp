@@ -5,6 +5,7 @@
 
 #include "actors/market/core/codec.hpp"
 #include "actors/market/domain/sales/chain.hpp"
+#include "actors/market/domain/sales/kept_amounts.hpp"
 #include "actors/market/domain/sales/position.hpp"
 
 namespace usher {
@@ -12,7 +13,7 @@ namespace {
 
 // What must have gone back, or be owed, for one line of a paid order.
 Money due_back(const OrderId& id, const Order::State& order, const LineItem& line,
-               const Ticket::State& ticket) {
+               const Ticket::State& ticket, KeptAmounts& kept) {
   if (order.is_called_off || is_forfeited(order, line.ticket)) return line.price;
   if (const TicketResale* resale = order.find_resale(line.ticket))
     return resale->refund_of(line.price);
@@ -24,7 +25,7 @@ Money due_back(const OrderId& id, const Order::State& order, const LineItem& lin
   if (is_resold || (is_current && !returned) || (returned && returned->void_reason)) return {};
   const bool will_follow = order.awaits_clearing() || ticket.called_off;
   if (is_current && will_follow && is_paid_again(order, line.ticket)) return {};
-  return {line.price.minor - kept_from_refund(order, line.ticket).minor};
+  return {line.price.minor - kept.of(line.ticket).minor};
 }
 
 }  // namespace
@@ -52,9 +53,10 @@ void check_ledger(const ReplayedStates<Ticket>& tickets, const ReplayedStates<Or
       Money due = payment.books->unapplied.value_or(order.total());
       if (&payment == order.captured_payment()) {
         due = {};
+        KeptAmounts kept{order};
         for (const LineItem& line : order.items())
           if (const auto ticket = tickets.find(stream_of(line.ticket)); ticket != tickets.end())
-            due.minor += due_back(id, order, line, ticket->second.state).minor;
+            due.minor += due_back(id, order, line, ticket->second.state, kept).minor;
       }
       const SaleAmounts back = Balances{posted}.amounts_with_counter();
       if (back.refunded.minor + back.charged_back.minor + back.owed.minor < due.minor)

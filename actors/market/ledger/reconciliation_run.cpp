@@ -418,8 +418,8 @@ class Run {
                                       [](const PaymentDifference& each) { return each.repaired; });
     if (!is_caught_up_ || (has_news && !may_recover_)) return {};
     if (auto told = queue_notices(); !told) return told;
-    return tell_treasury(Treasury::FinishRestore{}).transform([this](bool) {
-      status_.restore_pending = false;
+    return tell_treasury(Treasury::FinishRestore{}).transform([this](bool is_finished) {
+      status_.restore_pending = !is_finished;
     });
   }
 

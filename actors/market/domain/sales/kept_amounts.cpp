@@ -43,7 +43,7 @@ Money KeptAmounts::of(const TicketId& ticket) {
   const auto by = [&](const auto& request) {
     std::vector<Money>& kept = by_request_[&request];
     if (kept.empty()) kept = kept_amounts::by_line(*order_, request);
-    return kept.at(order_->position_of(ticket).value_or(0));
+    return kept.at(order_->show ? order_->position_of(ticket).value() : 0);
   };
   const Order::Payment* payment = order_->captured_payment();
   if (!payment) return {};

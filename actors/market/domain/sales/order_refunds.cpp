@@ -70,6 +70,12 @@ void observe_refund(OrderChange& change, const RefundReport& report, bool has_en
   const bool has_come_back = refund.status == Refund::Status::succeeded;
   if (has_come_back) record_amount_of_verdict(change);
   refund.awaits_cover.reset();
+  // A restore has lost the end of an exchange, after which the buyer was owed this much.
+  const std::int64_t planned = known == refunds.end() ? 0 : known->amount.minor;
+  if (refund.reference.empty() && !refund.attempt && refund.origin != Refund::Origin::dashboard &&
+      !contributions_of(change.payment()).empty() &&
+      report.amount.minor > refundable(change.order(), change.payment()).minor + planned)
+    refund.attempt = 1;
   if (refund.reference.empty() && change.payment().books) refund.amount = report.amount;
   // A restored order may have planned the same refund in another way.
   if (report.purpose && !report.purpose->reverses_transfer) refund.reverses_transfer = false;

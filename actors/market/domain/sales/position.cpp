@@ -322,10 +322,6 @@ bool is_promised(const Order::Payment& payment, const TicketId& ticket) {
   });
 }
 
-Money kept_from_refund(const Order::State& order, const TicketId& ticket) {
-  return KeptAmounts{order}.of(ticket);
-}
-
 bool is_paid_as_debt(const Order::Payment& payment, const TicketId& ticket) {
   return std::any_of(payment.refunds.begin(), payment.refunds.end(), [&](const Refund& refund) {
     return position_rules::pays_debt(refund) && !refund.is_refused() && refund.names(ticket);

@@ -30,8 +30,6 @@ namespace usher {
 // The ticket was exchanged, or its refund was requested and not refused, so its price is the
 // buyer's.
 [[nodiscard]] bool is_promised(const Order::Payment& payment, const TicketId& ticket);
-// The part of the ticket's price that its refund has left with the payee, such as a fee.
-[[nodiscard]] Money kept_from_refund(const Order::State& order, const TicketId& ticket);
 // The payment of a debt names the ticket. A restored order learns from that alone that the ticket
 // had left it, and that its price is the buyer's.
 [[nodiscard]] bool is_paid_as_debt(const Order::Payment& payment, const TicketId& ticket);
