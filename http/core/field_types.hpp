@@ -113,6 +113,11 @@ struct TaxRate {
 // A local time in this zone, or nullopt if it is blank.
 void read_local_time(const FormField& field, std::string_view zone, std::optional<TimeMs>& time);
 
+template <class AnId>
+[[nodiscard]] std::optional<AnId> parse_id(const JsonValue& value) {
+  return value.is_string() ? AnId::parse(value.text()) : std::nullopt;
+}
+
 // nullopt if it is blank.
 template <class AnId>
 struct Id {
@@ -120,7 +125,7 @@ struct Id {
   Need need = optional;
 
   void read(const FormField& field, Value& id) const {
-    if (field.is_given()) id = AnId::parse(field.text());
+    if (field.is_given()) id = parse_id<AnId>(field);
     if (!field.is_blank() && !id) field.refuse(phrase("must be an id of 24 hexadecimal digits"));
     if (field.is_blank() && need == required) field.refuse(phrase("is required"));
   }
@@ -135,7 +140,7 @@ struct CourseId {
   ErrorCode code;
 
   void read(const FormField& field, Value& value) const {
-    const auto id = AnId::parse(field.text());
+    const auto id = parse_id<AnId>(field);
     if (!id) return field.report(code, error);
     value = *id;
   }
@@ -213,11 +218,6 @@ struct Values {
   }
   [[nodiscard]] FieldShape shape() const { return list.shape(); }
 };
-
-template <class AnId>
-[[nodiscard]] std::optional<AnId> parse_id(const JsonValue& value) {
-  return value.is_string() ? AnId::parse(value.text()) : std::nullopt;
-}
 
 // The items of a list of at most `max` objects. There are none if it is absent, null or wrong.
 [[nodiscard]] std::vector<FormField> objects_in(const FormField& field, std::size_t max);

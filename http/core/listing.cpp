@@ -76,28 +76,6 @@ std::string cursor_in(const ListScope& scope, std::string_view place) {
   return cursor;
 }
 
-Complaints unknown_parameters(const Request& request,
-                              std::initializer_list<std::string_view> known) {
-  constexpr std::size_t complaints_max = 10;   // each is longer than what it is about
-  constexpr std::size_t name_bytes_max = 100;  // longer names are reported truncated
-  Complaints complaints;
-  const auto& query = request.query;
-  for (auto each = query.begin(); each != query.end() && complaints.size() < complaints_max;
-       ++each) {
-    // Normalizing also replaces invalid UTF-8, which JSON cannot carry.
-    const std::string name = normal_form(each->first.substr(0, name_bytes_max));
-    const auto is_same = [&](const auto& other) { return other.first == each->first; };
-    if (name.starts_with('_') || name.empty()) continue;
-    if (std::find(known.begin(), known.end(), name) == known.end())
-      complaints.push_back(
-          complaint_of(code::unknown_parameter, phrase("There is no parameter {0}", name), name));
-    else if (std::find_if(query.begin(), each, is_same) != each)
-      complaints.push_back(
-          complaint_of(code::invalid_parameter, phrase("There is more than one {0}", name), name));
-  }
-  return complaints;
-}
-
 std::expected<PageRequest, Response> read_page(const Request& request, const PageLimits& limits,
                                                const ListScope& scope) {
   PageRequest page;

@@ -37,12 +37,6 @@ struct ListScope {
                                                                 const PageLimits& limits,
                                                                 const ListScope& scope);
 
-// One complaint for each parameter of the query that is not among these, or stands there again:
-// what a client has asked for is never ignored. Names that begin with "_" are for caches on the
-// way.
-[[nodiscard]] Complaints unknown_parameters(const Request& request,
-                                            std::initializer_list<std::string_view> known);
-
 // ?limit= and ?after=<version>, as the journal counts; 0 without it.
 struct HistoryPage {
   Version after = 0;

@@ -163,7 +163,7 @@ NextPiece pieces_of(Context& context, Meant member, Delivery::Next wanted) {
 // The same as server-sent events: the id of each is its lease.
 Reply stream_next(Context& context, const Request& request) {
   if (const auto why = context.not_ready_because()) co_return not_ready(*why);
-  auto meant = co_await meant_by(context, request, "limit");
+  auto meant = co_await subscription_in_path(context, request);
   const auto& limits = context.market.subscriptions.limits();
   const auto limit = co_await read_number(request, "limit", 1, limits.events_max, 1);
   co_await look_once(context, meant);
@@ -309,24 +309,32 @@ Reply list_attempts(Context& context, const Request&, const Meant& meant) {
 
 void add_delivery_routes(Routes& routes) {
   const SubscriptionLimits& limits = limits_of(routes.context());
-  const Forms forms{next_form(limits), leases_form(limits), pause_form(limits),
-                    event_form(shards_of(routes.context()))};
-  const auto told = [&forms](auto handler) {
-    return Route{std::bind_back(handler, forms), told_by};
+  const auto shared =
+      std::make_shared<const Forms>(next_form(limits), leases_form(limits), pause_form(limits),
+                                    event_form(shards_of(routes.context())));
+  const Forms& forms = *shared;
+  const auto told = [&shared](auto handler) {
+    const auto handle = [shared, handler](Context& context, const Request& request,
+                                          const Told& meant) {
+      return handler(context, request, meant, *shared);
+    };
+    return Route{handle, told_by};
   };
   const Route replay_answer_route{replay_answer, subscription_in_path};
   routes
       .on("POST", "/api/subscriptions/:id/next", takes_only(forms.next), told(post_next),
           harmless_repeats)
-      .on("GET", "/api/subscriptions/:id/next", stream_next)
+      .on("GET", "/api/subscriptions/:id/next", takes_only(), stream_next)
       .on("POST", "/api/subscriptions/:id/ack", takes_only(forms.leases), told(post_ack),
           replayed_by(replay_answer_route))
       .on("POST", "/api/subscriptions/:id/nack", takes_only(forms.leases, forms.pause),
           told(post_nack), replayed_by(replay_answer_route))
       .on("POST", "/api/subscriptions/:id/extend", takes_only(forms.leases), told(post_extend),
           replayed_by(replay_answer_route))
-      .on("GET", "/api/subscriptions/:id/attempts", {list_attempts, subscription_in_path})
-      .on("GET", "/api/subscriptions/:id/letters", {list_letters, subscription_in_path})
+      .on("GET", "/api/subscriptions/:id/attempts", takes_only(),
+          {list_attempts, subscription_in_path})
+      .on("GET", "/api/subscriptions/:id/letters", takes_only(),
+          {list_letters, subscription_in_path})
       .on("POST", "/api/subscriptions/:id/letters/resend", takes_only(forms.event),
           told(resend_letter))
       .on("POST", "/api/subscriptions/:id/letters/settle", takes_only(forms.event),

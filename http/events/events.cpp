@@ -7,6 +7,7 @@
 #include "http/admission/access.hpp"
 #include "http/core/context.hpp"
 #include "http/core/error_codes.hpp"
+#include "http/core/form.hpp"
 #include "http/core/listing.hpp"
 #include "http/core/partial_node.hpp"
 #include "http/core/problem.hpp"
@@ -353,8 +354,6 @@ Reply answer_poll(Context& context, const Request& request, Start start) {
 
 // GET /api/events?after&limit&subject  ->  a stream | 200 | 400 | 410 | 503
 Reply get_events(Context& context, const Request& request) {
-  if (auto unknown = unknown_parameters(request, {"after", "limit", "subject"}); !unknown.empty())
-    co_return problem(std::move(unknown));
   const bool is_polled = wants_array(request);
   Start start{.name = name_in(request, is_polled)};
   // Of a cluster, and this node is alone: as after a restore.
@@ -395,6 +394,6 @@ Reply get_events(Context& context, const Request& request) {
 
 }  // namespace
 
-void add_event_routes(Routes& routes) { routes.on("GET", "/api/events", get_events); }
+void add_event_routes(Routes& routes) { routes.on("GET", "/api/events", takes_only(), get_events); }
 
 }  // namespace usher::http

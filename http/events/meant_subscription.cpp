@@ -6,7 +6,6 @@
 #include "actors/market/domain/events/subject.hpp"
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
-#include "http/core/listing.hpp"
 #include "http/core/problem.hpp"
 #include "http/events/subscription_forms.hpp"
 #include "http/front/errors.hpp"
@@ -51,13 +50,19 @@ Response beyond_reach() {
       phrase("The service token does not grant access to all subjects of the subscription"));
 }
 
-RouteTask<Meant> meant_by(Context& context, const Request& request, std::string_view parameter) {
+std::expected<std::optional<std::string>, Complaint> service_in(const Request& request,
+                                                                const Caller& caller) {
+  const std::optional<std::string> named{request.query_param("service")};
+  if (caller.is_operator) return named;
+  if (!named) return caller.grant.service;
+  return std::unexpected{complaint_of(code::unknown_parameter,
+                                      phrase("There is no parameter {0}", "service"), "service")};
+}
+
+RouteTask<Meant> subscription_in_path(Context& context, const Request& request) {
   auto caller = co_await caller_of(context, request, Scope::subscriptions);
-  auto unknown = caller.is_operator ? unknown_parameters(request, {"service", parameter})
-                                    : unknown_parameters(request, {parameter});
-  if (!unknown.empty()) co_return std::unexpected{problem(std::move(unknown))};
-  Meant meant{{caller.grant.service, std::string{request.path_param("id")}}, std::move(caller)};
-  if (meant.caller.is_operator) meant.id.service = request.query_param("service").value_or("");
+  const auto service = co_await service_in(request, caller);
+  Meant meant{{service.value_or(""), std::string{request.path_param("id")}}, std::move(caller)};
   const bool is_possible =
       is_name(meant.id.name) && (meant.id.service.empty() || is_name(meant.id.service));
   if (!is_possible && request.method == "PUT")
@@ -72,7 +77,7 @@ RouteTask<Meant> meant_by(Context& context, const Request& request, std::string_
 }
 
 RouteTask<Told> told_by(Context& context, const Request& request) {
-  auto meant = co_await meant_by(context, request);
+  auto meant = co_await subscription_in_path(context, request);
   auto body = co_await object_body(context, request);
   co_return Told{std::move(meant), body};
 }

@@ -28,21 +28,16 @@ RouteTask<> look_once(Context& context, Meant& meant);
                            const Subscription::State& subscription);
 [[nodiscard]] Response beyond_reach();
 
-// A service has its own names; the operator reaches those of others by ?service=. `parameter`: one
-// more that the request may have.
-RouteTask<Meant> meant_by(Context& context, const Request& request,
-                          std::string_view parameter = {});
+// A service has its own names; the operator reaches those of others by ?service=.
+[[nodiscard]] std::expected<std::optional<std::string>, Complaint> service_in(
+    const Request& request, const Caller& caller);
+RouteTask<Meant> subscription_in_path(Context& context, const Request& request);
 
 // The same, and the object that the request brings.
 struct Told : Meant {
   Body body;
 };
 RouteTask<Told> told_by(Context& context, const Request& request);
-
-// As an input of a route.
-inline RouteTask<Meant> subscription_in_path(Context& context, const Request& request) {
-  return meant_by(context, request);
-}
 
 // 204, or why not.
 template <class A>

@@ -47,11 +47,7 @@ void write_subscription(JsonWriter& json, const SubscriptionRow& row,
 // GET /api/subscriptions?service  ->  200 | 400 | 401 | 403 | 503
 Reply list_subscriptions(Context& context, const Request& request) {
   const auto caller = co_await caller_of(context, request, Scope::subscriptions);
-  auto unknown = caller.is_operator ? unknown_parameters(request, {"service"})
-                                    : unknown_parameters(request, {});
-  if (!unknown.empty()) co_return problem(std::move(unknown));
-  std::optional<std::string> service{caller.grant.service};
-  if (caller.is_operator) service = request.query_param("service");
+  auto service = co_await service_in(request, caller);
   auto rows = co_await context.market.subscriptions.subscriptions(std::move(service));
   // The address of a webhook may be as good as a password.
   std::erase_if(
@@ -274,12 +270,13 @@ Reply post_replay(Context& context, const Request&, const Told& meant) {
 
 void add_subscription_routes(Routes& routes) {
   const auto& door = routes.context().market.subscriptions;
-  routes.on("GET", "/api/subscriptions", list_subscriptions)
-      .on("GET", "/api/subscriptions/:id", {get_subscription, subscription_in_path})
+  routes.on("GET", "/api/subscriptions", takes_only(), list_subscriptions)
+      .on("GET", "/api/subscriptions/:id", takes_only(), {get_subscription, subscription_in_path})
       .on("PUT", "/api/subscriptions/:id",
           takes_only(definition_form(door.limits(), door.webhooks()), start_form),
           {put_subscription, told_by}, replayed_by({replay_subscription, subscription_in_path}))
-      .on("DELETE", "/api/subscriptions/:id", {delete_subscription, subscription_in_path})
+      .on("DELETE", "/api/subscriptions/:id", takes_only(),
+          {delete_subscription, subscription_in_path})
       .on("POST", "/api/subscriptions/:id/replay", takes_only(start_form), {post_replay, told_by})
       .on("POST", "/api/subscriptions/:id/rotate", takes_only(overlap_form), {post_rotate, told_by},
           replayed_by({replay_rotation, subscription_in_path}));

@@ -42,8 +42,6 @@ Reply list_tokens(Context& context, const Request& request, const Paging& paging
 // POST /api/admin/tokens {service, subjects?, scopes?, expiresInMs?}  ->  201 | 400 | 401 | 404 |
 // 409 | 503. The only answer that has the token.
 Reply post_token(Context& context, const Request& request) {
-  auto unknown = unknown_parameters(request, {});
-  if (!unknown.empty()) co_return problem(std::move(unknown));
   const auto body = co_await object_body(context, request);
   auto grant = co_await grant_form.read(body);
   grant.expires_at += context.market.now();

@@ -5,6 +5,7 @@
 
 #include "actors/market/domain/sales/order_number.hpp"
 #include "http/core/conditional.hpp"
+#include "http/core/known_input.hpp"
 #include "http/core/listing.hpp"
 #include "http/front/ascii.hpp"
 #include "http/front/public_event.hpp"
@@ -51,7 +52,9 @@ void check_paging(const std::string& text) {
     if (history) demand(history->limit >= 1 && history->limit <= limits.rows_max);
   }
   request.query = {{text, "1"}};
-  for (const auto& complaint : unknown_parameters(request, {})) demand(is_utf8(complaint.message));
+  static const KnownInput known{"GET", "/api/events", {}, /*is_upload=*/false};
+  for (const auto& complaint : known.complaints_about(request, {}, false))
+    demand(is_utf8(complaint.message));
   // A link is one line, and its value comes back.
   const auto link = next_link("/p", {{"q", text}});
   for (const char c : link) demand(is_visible(c) || c == ' ');
