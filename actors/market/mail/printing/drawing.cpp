@@ -9,6 +9,8 @@
 #include <qpdf/QPDF.hh>
 #include <stdexcept>
 
+#include "base/hex.hpp"
+
 namespace usher::pdf {
 namespace {
 
@@ -42,7 +44,7 @@ void append_one(std::string& out, double number) {
 }
 
 std::string hash_of(std::string_view content) {
-  return std::format("{:016x}", std::hash<std::string_view>{}(content));
+  return to_hex(std::uint64_t{std::hash<std::string_view>{}(content)});
 }
 
 Object::Object(std::string_view entries)

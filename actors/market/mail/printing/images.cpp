@@ -6,10 +6,13 @@
 #include <algorithm>
 #include <cstdint>
 #include <format>
+#include <map>
 #include <ranges>
 #include <span>
 #include <stdexcept>
 #include <tuple>
+
+#include "base/recent_map.hpp"
 
 namespace usher::pdf {
 namespace {
@@ -111,10 +114,9 @@ Drawing qr_code(std::string_view text, double size) {
 }
 
 const Drawing& png_image(const std::string& png, double size) {
-  thread_local std::tuple<std::string, double, Drawing> last;
-  auto& [last_png, last_size, drawing] = last;
-  if (png != last_png || size != last_size) last = {png, size, draw_png(png, size)};
-  return drawing;
+  thread_local RecentMap<std::map<std::tuple<double, std::string>, Drawing, std::less<>>> drawn{2};
+  const Drawing* known = drawn.find(std::tie(size, png));
+  return known ? *known : drawn.add({size, png}, draw_png(png, size));
 }
 
 }  // namespace usher::pdf
