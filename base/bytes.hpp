@@ -36,7 +36,11 @@ class ByteWriter {
     if (size > buffer_.size()) bytes_.reserve(size);
     return *this;
   }
-  ByteWriter& u8(std::uint8_t value) { return big_endian<1>(value); }
+  [[gnu::always_inline]] ByteWriter& u8(std::uint8_t value) {
+    if (buffered_ == buffer_bytes) flush();
+    buffer_[buffered_++] = static_cast<char>(value);
+    return *this;
+  }
   ByteWriter& u16(std::uint16_t value) { return big_endian<2>(value); }
   ByteWriter& u32(std::uint32_t value) { return big_endian<4>(value); }
   ByteWriter& u64(std::uint64_t value) { return big_endian<8>(value); }
@@ -48,16 +52,29 @@ class ByteWriter {
   }
   // Seven bits a byte, the lowest first; the top bit says that more follow.
   ByteWriter& varint(std::uint64_t value) {
-    for (; value >= 0x80; value >>= 7) u8(static_cast<std::uint8_t>(value | 0x80));
-    return u8(static_cast<std::uint8_t>(value));
+    if (buffered_ > buffer_bytes - varint_bytes_max) flush();
+    char* next = buffer_.data() + buffered_;
+    for (; value >= 0x80; value >>= 7) *next++ = static_cast<char>(value | 0x80);
+    *next++ = static_cast<char>(value);
+    buffered_ = static_cast<std::size_t>(next - buffer_.data());
+    return *this;
   }
   ByteWriter& raw(std::string_view bytes) {
     if (bytes.size() > buffer_.size() - buffered_) return append_unbuffered(bytes);
-    buffered_ += bytes.copy(buffer_.data() + buffered_, bytes.size());
+    char* const to = buffer_.data() + std::exchange(buffered_, buffered_ + bytes.size());
+    bytes.copy(to, bytes.size());
     return *this;
   }
   // A varint with the length, then the bytes.
-  ByteWriter& text(std::string_view value) { return varint(value.size()).raw(value); }
+  [[gnu::noinline, gnu::flatten]] ByteWriter& text(std::string_view value) {
+    return varint(value.size()).raw(value);
+  }
+
+  ByteWriter& clear() {
+    bytes_.clear();
+    buffered_ = 0;
+    return *this;
+  }
 
   [[nodiscard]] std::size_t size() const { return bytes_.size() + buffered_; }
   // Valid until the next write.
@@ -118,18 +135,10 @@ class ByteReader {
   }
   // More than 64 bits, or longer than needed (a value has one form only), is malformed.
   std::uint64_t varint() {
-    std::uint64_t value = 0;
-    for (std::size_t i = 0; i < varint_bytes_max && i < rest_.size(); ++i) {
-      const auto byte = static_cast<std::uint8_t>(rest_[i]);
-      if (i == varint_bytes_max - 1 && byte > 1) break;
-      value |= static_cast<std::uint64_t>(byte & 0x7f) << (7 * i);
-      if (byte & 0x80) continue;
-      if (byte == 0 && i > 0) break;
-      rest_.remove_prefix(i + 1);
-      return value;
-    }
-    fail();
-    return 0;
+    if (rest_.empty() || static_cast<std::uint8_t>(rest_.front()) >= 0x80) return long_varint();
+    const auto value = static_cast<std::uint8_t>(rest_.front());
+    rest_.remove_prefix(1);
+    return value;
   }
   // Points into the input. Asking for more than there is, is malformed.
   std::string_view raw(std::size_t size) {
@@ -162,6 +171,20 @@ class ByteReader {
   }
 
  private:
+  [[gnu::noinline]] std::uint64_t long_varint() {
+    std::uint64_t value = 0;
+    for (std::size_t i = 0; i < varint_bytes_max && i < rest_.size(); ++i) {
+      const auto byte = static_cast<std::uint8_t>(rest_[i]);
+      if (i == varint_bytes_max - 1 && byte > 1) break;
+      value |= static_cast<std::uint64_t>(byte & 0x7f) << (7 * i);
+      if (byte & 0x80) continue;
+      if (byte == 0 && i > 0) break;
+      rest_.remove_prefix(i + 1);
+      return value;
+    }
+    fail();
+    return 0;
+  }
   template <std::size_t Size>
   std::uint64_t big_endian() {
     const std::string_view bytes = raw(Size);

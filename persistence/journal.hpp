@@ -28,6 +28,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/bytes.hpp"
 #include "persistence/store.hpp"
 
 namespace usher {
@@ -311,6 +312,9 @@ class Journal {
   [[nodiscard]] std::expected<void, StorageError> host_shards(std::span<const ShardNumber> shards,
                                                               WriteBatch also = {});
 
+  // See Store::allow_segments().
+  void allow_segments() { store_.allow_segments(); }
+
   // ---- reading
 
   [[nodiscard]] std::expected<std::vector<Record>, StorageError> read_stream(
@@ -325,6 +329,12 @@ class Journal {
   // on that is missing or can't be read. An error: that is the first.
   [[nodiscard]] std::expected<std::vector<std::string>, StorageError> read_bytes(
       ShardNumber shard, Offset from, Offset until, std::size_t bytes_max) const;
+  // The records from `from` to before `until` that `wanted` accepts, and the last of that range.
+  // It stops after `bytes_max` of them, or before a bad record. With none by then it is an error.
+  using RecordFilter = bool (*)(std::uint16_t type, std::string_view stream);
+  [[nodiscard]] std::expected<std::vector<Record>, StorageError> read_wanted(
+      ShardNumber shard, Offset from, Offset until, std::size_t bytes_max,
+      RecordFilter wanted) const;
   // Reminders due up to and including `until`, behind `after` (in key order), at most `limit`.
   [[nodiscard]] std::expected<std::vector<ReminderKey>, StorageError> read_reminders(
       ShardNumber shard, const std::optional<ReminderKey>& after, std::int64_t until,
@@ -402,8 +412,10 @@ class Journal {
   Refusal check_streams(const Append& append);
   std::expected<bool, StorageError> is_current(const StreamAppend& stream,
                                                const StreamPlace& place) const;
-  static Appended put_records(const Append& append, keys::ShardTail& tail, Turn& turn);
-  static void end_entry(ShardNumber shard, const keys::ShardTail& tail, Offset records, Turn& turn);
+  static Appended put_records(const Append& append, keys::ShardTail& tail, Turn& turn,
+                              ByteWriter& changes);
+  static void end_entry(ShardNumber shard, const keys::ShardTail& tail, Offset records,
+                        std::size_t changes_end, Turn& turn);
 
   // What waits (journal_waiting.cpp).
   struct Waiting;
@@ -457,11 +469,12 @@ class Journal::Turn {
  private:
   friend class Journal;
 
-  WriteBatch batch_;                    // until it is encoded
+  std::string changes_;                 // of all entries, in the form of LoggedEntry::changes
+  std::optional<NewestRecord> newest_;  // nullopt: it has no record, or the store has no feed
   std::vector<LogPlace> entries_;       // by shard
   std::vector<LogKind> kinds_;          // of these
   std::vector<Offset> records_;         // likewise: how many
-  std::vector<std::size_t> ends_;       // of the entries' changes in the batch
+  std::vector<std::size_t> ends_;       // of the entries' bytes in changes_
   std::vector<keys::ShardTail> tails_;  // where their shards end with them
   std::vector<std::expected<Appended, StorageError>> outcomes_;    // if it is applied
   std::vector<std::size_t> entry_of_;                              // by append

@@ -23,10 +23,14 @@ namespace usher::keys {
 inline constexpr std::uint32_t format_version = 5;
 // Of a store that has dropped a shard, and with it the feed.
 inline constexpr std::uint32_t format_version_partial = 6;
+// A store adds this to either version when it begins to hold segments (rocksdb/segments.hpp).
+inline constexpr std::uint32_t format_step_for_segments = 2;
+inline constexpr std::uint32_t format_version_newest =
+    format_version_partial + format_step_for_segments;
 // Read as they are: what they lack is taken for nothing. A start writes format_version.
 inline constexpr std::uint32_t format_version_oldest = 4;
 [[nodiscard]] constexpr bool knows_format(std::uint32_t version) {
-  return version >= format_version_oldest && version <= format_version_partial;
+  return version >= format_version_oldest && version <= format_version_newest;
 }
 // No shard has this number: it stands in front of the keys that belong to no shard.
 inline constexpr ShardNumber no_shard = 0xffff;
@@ -48,15 +52,21 @@ inline KeyRange all_with(const std::string& prefix, Direction direction = Direct
 inline std::string shard_prefix(ShardNumber shard) { return ByteWriter{}.u16(shard).take(); }
 
 // journal: shard, offset -> record
+inline ByteWriter& put_journal(ByteWriter& key, ShardNumber shard, Offset offset) {
+  return key.u16(shard).u64(offset);
+}
 inline std::string journal(ShardNumber shard, Offset offset) {
-  return ByteWriter{}.u16(shard).u64(offset).take();
+  ByteWriter key;
+  return put_journal(key, shard, offset).take();
 }
 
 // streams: shard, stream, version -> offset
+inline ByteWriter& put_stream(ByteWriter& key, ShardNumber shard, std::string_view stream) {
+  return key.u16(shard).text(stream);
+}
 inline std::string stream_prefix(ShardNumber shard, std::string_view stream) {
   ByteWriter key;
-  key.reserve(2 + 2 + stream.size() + 8).u16(shard).text(stream);
-  return key.take();
+  return put_stream(key, shard, stream).take();
 }
 inline constexpr std::size_t version_bytes = 8;
 // The prefix that all keys of one stream share.
@@ -87,11 +97,15 @@ inline std::optional<Offset> read_stream_value(std::string_view value) {
 inline std::string snapshot(ShardNumber shard, std::string_view stream) {
   return stream_prefix(shard, stream);
 }
+// `value` must be empty.
+inline ByteWriter& put_snapshot_value(ByteWriter& value, StreamVersion version,
+                                      std::string_view state) {
+  value.reserve(8 + state.size() + 4).u64(version).raw(state);
+  return value.u32(crc32c(value.view()));
+}
 inline std::string snapshot_value(StreamVersion version, std::string_view state) {
   ByteWriter value;
-  value.reserve(8 + state.size() + 4).u64(version).raw(state);
-  const std::uint32_t crc = crc32c(value.view());
-  return value.u32(crc).take();
+  return put_snapshot_value(value, version, state).take();
 }
 inline std::optional<Snapshot> read_snapshot_value(std::string_view value) {
   if (value.size() < 12) return std::nullopt;
@@ -103,10 +117,12 @@ inline std::optional<Snapshot> read_snapshot_value(std::string_view value) {
 }
 
 // reminders: shard, due, stream, name -> nothing
+inline ByteWriter& put_reminder(ByteWriter& key, ShardNumber shard, const ReminderKey& reminder) {
+  return key.u16(shard).sorted_i64(reminder.due).text(reminder.stream).u8(reminder.name);
+}
 inline std::string reminder(ShardNumber shard, const ReminderKey& reminder) {
   ByteWriter key;
-  key.reserve(2 + 8 + 2 + reminder.stream.size() + 1).u16(shard).sorted_i64(reminder.due);
-  return key.text(reminder.stream).u8(reminder.name).take();
+  return put_reminder(key, shard, reminder).take();
 }
 // In front of every reminder that is due at `due` or later.
 inline std::string reminders_from(ShardNumber shard, std::int64_t due) {
@@ -127,8 +143,13 @@ inline std::string row_prefix(std::uint8_t view, std::string_view key) {
   ByteWriter bytes;
   return bytes.reserve(1 + key.size() + 2).u8(view).raw(key).take();
 }
+inline ByteWriter& put_row(ByteWriter& out, std::uint8_t view, std::string_view key,
+                           ShardNumber shard) {
+  return out.u8(view).raw(key).u16(shard);
+}
 inline std::string row(std::uint8_t view, std::string_view key, ShardNumber shard) {
-  return ByteWriter{row_prefix(view, key)}.u16(shard).take();
+  ByteWriter out;
+  return put_row(out, view, key, shard).take();
 }
 struct RowKey {
   std::uint8_t view = 0;
@@ -270,6 +291,11 @@ inline std::optional<CopiedPart> read_copied_part(std::string_view key, std::str
 struct Format {
   std::uint32_t version = 0;
   ShardNumber shard_count = 0;
+
+  [[nodiscard]] bool is_partial() const {
+    return version == format_version_partial || version == format_version_newest;
+  }
+  [[nodiscard]] bool has_segments() const { return version > format_version_partial; }
 };
 inline std::string format_value(const Format& format) {
   return ByteWriter{}.u32(format.version).u16(format.shard_count).take();

@@ -155,6 +155,9 @@ class Store {
   virtual void purge(std::uint16_t /*shard*/) {}
   // True from purge() until the deletion is durable. Any thread.
   [[nodiscard]] virtual bool is_purging(std::uint16_t /*shard*/) const { return false; }
+  // From now on it may keep neighbouring records together, which release 0.5.0 cannot read. That
+  // changes nothing for a reader. Any thread.
+  virtual void allow_segments() {}
   // Rough bytes on disk (or in memory). Any thread.
   [[nodiscard]] virtual std::uint64_t approximate_bytes() const = 0;
 };

@@ -128,6 +128,7 @@ std::optional<std::string> rest_of_copy(const Journal& journal, ShardNumber shar
   WriteBatch batch;
   if (!put_records(shard, from, records, batch)) return std::nullopt;
   batch.puts.insert(batch.puts.end(), derived.puts.begin(), derived.puts.end());
+  const std::string changes = encode_changes(batch);
   const LoggedEntry entry{.shard = shard,
                           .kind = LogKind::copied,
                           .index = end.index,
@@ -136,8 +137,9 @@ std::optional<std::string> rest_of_copy(const Journal& journal, ShardNumber shar
                           .records = end.next - before.next,
                           .stamp = end.stamp,
                           .last_hash = end.last_hash,
-                          .since = before.index};
-  return std::move(encode_entries(batch, {entry}, {batch.puts.size()}).front());
+                          .since = before.index,
+                          .changes = changes};
+  return encode_entry(entry);
 }
 
 }  // namespace usher

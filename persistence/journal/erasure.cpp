@@ -7,16 +7,13 @@ namespace usher {
 namespace {
 
 // Decodes the record only if it has the flag, because every write asks.
-std::optional<Record> record_with(std::uint16_t flag, std::string_view bytes) {
-  constexpr std::size_t epoch_version_and_type_bytes = 8 + 8 + 2;
-  ByteReader in{bytes};
-  static_cast<void>(in.u8());
-  const ShardNumber shard = in.u16();
-  const Offset offset = in.u64();
-  static_cast<void>(in.raw(epoch_version_and_type_bytes));
-  if ((in.u16() & flag) == 0) return std::nullopt;
-  auto record = decode_record(bytes, shard, offset);
-  return record ? std::optional{*std::move(record)} : std::nullopt;
+std::optional<RecordParts> record_with(std::uint16_t flag, std::string_view bytes) {
+  constexpr std::size_t shard_at = 1, offset_at = 3, schema_at = 29;
+  if (bytes.size() < schema_at + 2 || (big_endian_at<2>(&bytes[schema_at]) & flag) == 0)
+    return std::nullopt;
+  const auto shard = static_cast<ShardNumber>(big_endian_at<2>(&bytes[shard_at]));
+  const auto record = read_record_parts(bytes, shard, big_endian_at<8>(&bytes[offset_at]));
+  return record ? std::optional{*record} : std::nullopt;
 }
 
 }  // namespace
@@ -26,10 +23,10 @@ bool is_erasable(std::string_view record) { return record_with(erasable_flag, re
 bool is_erasing(std::string_view record) { return record_with(erasing_flag, record).has_value(); }
 
 std::optional<std::string> erased(std::string_view record) {
-  const auto read = record_with(erasable_flag, record);
+  auto read = record_with(erasable_flag, record);
   if (!read || read->payload.empty()) return std::nullopt;
-  return encode_record({read->shard, read->offset, read->epoch, read->version, read->type,
-                        read->schema, read->time, read->previous_hash, read->stream, ""});
+  read->payload = {};
+  return encode_record(*read);
 }
 
 RecordHash chain_hash_of(std::string_view record) {

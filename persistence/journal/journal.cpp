@@ -19,30 +19,36 @@ bool is_stream_name(std::string_view name) {
   return !name.empty() && name.size() <= stream_name_bytes_max;
 }
 
-// Everything in it is within the named limits.
-bool fits(const Append& append) {
+// Payloads, states and rows together. nullopt: something in it exceeds a named limit.
+std::optional<std::size_t> bytes_in(const Append& append) {
   std::size_t bytes = 0;
   for (const StreamAppend& stream : append.streams) {
-    if (!is_stream_name(stream.stream)) return false;
+    if (!is_stream_name(stream.stream)) return std::nullopt;
     bytes += stream.state ? stream.state->size() : 0;
     for (const NewRecord& record : stream.records) {
-      if (record.payload.size() > payload_bytes_max) return false;
+      if (record.payload.size() > payload_bytes_max) return std::nullopt;
       bytes += record.payload.size();
     }
   }
   for (const ReminderChange& change : append.reminders)
-    if (!is_stream_name(change.key.stream)) return false;
+    if (!is_stream_name(change.key.stream)) return std::nullopt;
   for (const RowChange& row : append.rows) {
-    if (row.key.size() > row_key_bytes_max) return false;
+    if (row.key.size() > row_key_bytes_max) return std::nullopt;
     bytes += row.key.size() + (row.value ? row.value->size() : 0);
   }
-  return bytes <= append_bytes_max;
+  return bytes <= append_bytes_max ? std::optional{bytes} : std::nullopt;
 }
 
-std::size_t count_puts(const Append& append) {
-  std::size_t records = 0;
-  for (const StreamAppend& stream : append.streams) records += stream.records.size();
-  return 2 * records + append.streams.size() + append.reminders.size() + append.rows.size();
+// A change is valid only during its visit.
+void each_derived(ShardNumber shard, std::span<const ReminderChange> reminders,
+                  std::span<const RowChange> rows, const auto& visit) {
+  ByteWriter key;
+  for (const ReminderChange& change : reminders)
+    visit(RedoChange{Family::reminders, keys::put_reminder(key.clear(), shard, change.key).view(),
+                     change.set ? std::optional{std::string_view{""}} : std::nullopt});
+  for (const RowChange& row : rows)
+    visit(RedoChange{Family::views, keys::put_row(key.clear(), row.view, row.key, shard).view(),
+                     row.value});
 }
 
 }  // namespace
@@ -89,14 +95,11 @@ Journal::Turn Journal::prepare(std::span<const Append> appends) {
   raised_.clear();  // points into appends
   std::vector<std::size_t> accepted;
   accepted.reserve(appends.size());
-  std::size_t puts = 0;
   for (std::size_t i = 0; i < appends.size(); ++i) {
-    if (const Refusal refusal = check(appends[i])) {
+    if (const Refusal refusal = check(appends[i]))
       results[i] = std::unexpected(*refusal);
-    } else {
+    else
       accepted.push_back(i);
-      puts += count_puts(appends[i]);
-    }
   }
   // By shard: one entry each; and so that the feed's order follows from (time, shard, offset) and
   // can be rebuilt.
@@ -104,42 +107,46 @@ Journal::Turn Journal::prepare(std::span<const Append> appends) {
     return appends[a].shard < appends[b].shard;
   });
 
-  turn.batch_.puts.reserve(puts);
+  constexpr std::size_t stream_bytes_usual = 1024;
+  ByteWriter changes;
+  changes.reserve(raised_.size() * stream_bytes_usual);
   turn.next_seq_ = feed_end_.load() + 1;
   turn.stamp_ = std::max(known_stamp() + 1, options_.clock_us());
   for (auto next = accepted.begin(); next != accepted.end();) {
     const ShardNumber shard = appends[*next].shard;
-    const std::size_t before = turn.batch_.puts.size();
+    const std::size_t before = changes.size();
     const keys::ShardTail& end = end_of(shard);
     const std::size_t first = static_cast<std::size_t>(next - accepted.begin());
     const FeedSeq first_seq = turn.next_seq_;
     keys::ShardTail tail = end;
     for (; next != accepted.end() && appends[*next].shard == shard; ++next) {
       const Append& append = appends[*next];
-      results[*next] = put_records(append, tail, turn);
-      put_derived(shard, append.reminders, append.rows, turn.batch_);
+      results[*next] = put_records(append, tail, turn, changes);
+      each_derived(shard, append.reminders, append.rows,
+                   [&changes](const RedoChange& change) { put_change(changes, change); });
     }
     if (tail.next > end.next && has_feed())
-      turn.batch_.newest = {turn.next_seq_ - 1, shard, tail.next - 1};
-    if (turn.batch_.puts.size() == before) continue;
+      turn.newest_ = {turn.next_seq_ - 1, shard, tail.next - 1};
+    if (changes.size() == before) continue;
     for (auto in = accepted.begin() + static_cast<std::ptrdiff_t>(first); in != next; ++in)
       turn.entry_of_[*in] = turn.entries_.size();
     turn.first_seqs_.push_back(first_seq);
-    end_entry(shard, tail, tail.next - end.next, turn);
+    end_entry(shard, tail, tail.next - end.next, changes.size(), turn);
   }
+  turn.changes_ = changes.take();
   turn.versions_.reserve(raised_.size());
   for (const auto& [place, version] : raised_) turn.versions_.emplace_back(place.id, version);
   return turn;
 }
 
 void Journal::end_entry(ShardNumber shard, const keys::ShardTail& tail, Offset records,
-                        Turn& turn) {
+                        std::size_t changes_end, Turn& turn) {
   turn.tails_.push_back(tail);
   ++turn.tails_.back().index;
   turn.entries_.push_back({shard, turn.tails_.back().index, tail.epoch});
   turn.kinds_.push_back(LogKind::payload);
   turn.records_.push_back(records);
-  turn.ends_.push_back(turn.batch_.puts.size());
+  turn.ends_.push_back(changes_end);
 }
 
 std::vector<LoggedEntry> Journal::logged_entries(const Turn& turn) {
@@ -147,14 +154,17 @@ std::vector<LoggedEntry> Journal::logged_entries(const Turn& turn) {
   entries.reserve(turn.entries_.size());
   for (std::size_t i = 0; i < turn.entries_.size(); ++i) {
     const keys::ShardTail& tail = turn.tails_[i];
-    entries.push_back({.shard = turn.entries_[i].shard,
-                       .kind = turn.kinds_[i],
-                       .index = tail.index,
-                       .term = tail.epoch,
-                       .next = tail.next,
-                       .records = turn.records_[i],
-                       .stamp = tail.stamp,
-                       .last_hash = tail.last_hash});
+    const std::size_t begin = i == 0 ? 0 : turn.ends_[i - 1];
+    entries.push_back(
+        {.shard = turn.entries_[i].shard,
+         .kind = turn.kinds_[i],
+         .index = tail.index,
+         .term = tail.epoch,
+         .next = tail.next,
+         .records = turn.records_[i],
+         .stamp = tail.stamp,
+         .last_hash = tail.last_hash,
+         .changes = std::string_view{turn.changes_}.substr(begin, turn.ends_[i] - begin)});
   }
   return entries;
 }
@@ -185,8 +195,8 @@ std::expected<void, StorageError> Journal::log(Turn& turn) {
   FeedSeq told = feed_end_.load();
   for (const Offset records : turn.records_) told += records;
   INVARIANT(turn.next_seq_ == 0 || told == turn.next_seq_ - 1);
-  turn.record_ = encode_turn(turn.batch_, logged_entries(turn), turn.ends_);
-  const auto logged = store_.log(turn.record_, turn.batch_.newest);
+  turn.record_ = encode_turn(turn.newest_, logged_entries(turn));
+  const auto logged = store_.log(turn.record_, turn.newest_);
   if (!logged) {
     failed_ = true;
     versions_->clear();
@@ -218,7 +228,7 @@ Journal::Refusal Journal::check(const Append& append) {
   // Nobody can own the epoch of a shard that doesn't exist, or one that never began.
   if (!holds(append.shard) || append.epoch != end_of(append.shard).epoch)
     return StorageError::stale_epoch;
-  if (!fits(append)) return StorageError::too_large;
+  if (!bytes_in(append)) return StorageError::too_large;
   undo_.clear();
   const Refusal refusal = check_streams(append);
   if (refusal)
@@ -274,56 +284,49 @@ std::expected<bool, StorageError> Journal::is_current(const StreamAppend& stream
   return current->has_value();
 }
 
-Appended Journal::put_records(const Append& append, keys::ShardTail& tail, Turn& turn) {
+Appended Journal::put_records(const Append& append, keys::ShardTail& tail, Turn& turn,
+                              ByteWriter& changes) {
   INVARIANT(append.epoch == tail.epoch);  // P7, whatever check() was changed to
   const Appended place{tail.next, turn.next_seq_, turn.stamp_};
-  WriteBatch& batch = turn.batch_;
+  ByteWriter key, value;
   for (const StreamAppend& stream : append.streams) {
     if (stream.records.empty()) continue;
-    const std::string prefix = keys::stream_prefix(append.shard, stream.stream);
     StreamVersion version = stream.expected;
     for (const NewRecord& record : stream.records) {
       const Offset offset = tail.next++;
-      std::string bytes = encode_record({.shard = append.shard,
-                                         .offset = offset,
-                                         .epoch = append.epoch,
-                                         .version = ++version,
-                                         .type = record.type,
-                                         .schema = record.schema,
-                                         .time = turn.stamp_,
-                                         .previous_hash = tail.last_hash,
-                                         .stream = stream.stream,
-                                         .payload = record.payload});
-      tail.last_hash = chain_hash_of(bytes);
+      put_record(value.clear(), {.shard = append.shard,
+                                 .offset = offset,
+                                 .epoch = append.epoch,
+                                 .version = ++version,
+                                 .type = record.type,
+                                 .schema = record.schema,
+                                 .time = turn.stamp_,
+                                 .previous_hash = tail.last_hash,
+                                 .stream = stream.stream,
+                                 .payload = record.payload});
+      tail.last_hash = chain_hash_of(value.view());
       tail.stamp = turn.stamp_;
-      batch.put(Family::journal, keys::journal(append.shard, offset), std::move(bytes));
-      batch.put(Family::streams, keys::with_version(prefix, version), keys::stream_value(offset));
+      keys::put_journal(key.clear(), append.shard, offset);
+      put_change(changes, {Family::journal, key.view(), value.view()});
+      keys::put_stream(key.clear(), append.shard, stream.stream).u64(version);
+      put_change(changes, {Family::streams, key.view(), value.clear().u64(offset).view()});
       ++turn.next_seq_;
     }
     INVARIANT(version == stream.expected + stream.records.size());
+    RedoChange snapshot{Family::snapshots, keys::without_version(key.view()), std::nullopt};
     if (stream.state)
-      batch.put(Family::snapshots, keys::snapshot(append.shard, stream.stream),
-                keys::snapshot_value(version, *stream.state));
-    else if (stream.expected > 0)
-      batch.erase(Family::snapshots, keys::snapshot(append.shard, stream.stream));
+      snapshot.value = keys::put_snapshot_value(value.clear(), version, *stream.state).view();
+    if (stream.state || stream.expected > 0) put_change(changes, snapshot);
   }
   return place;
 }
 
 void Journal::put_derived(ShardNumber shard, std::span<const ReminderChange> reminders,
                           std::span<const RowChange> rows, WriteBatch& batch) {
-  for (const ReminderChange& change : reminders) {
-    if (change.set)
-      batch.put(Family::reminders, keys::reminder(shard, change.key), {});
-    else
-      batch.erase(Family::reminders, keys::reminder(shard, change.key));
-  }
-  for (const RowChange& row : rows) {
-    if (row.value)
-      batch.put(Family::views, keys::row(row.view, row.key, shard), *row.value);
-    else
-      batch.erase(Family::views, keys::row(row.view, row.key, shard));
-  }
+  each_derived(shard, reminders, rows, [&batch](const RedoChange& change) {
+    batch.puts.push_back(
+        {change.family, std::string{change.key}, std::optional<std::string>{change.value}});
+  });
 }
 
 std::expected<Epoch, StorageError> Journal::begin_epoch(ShardNumber shard) {
@@ -372,7 +375,7 @@ void Journal::add_epochs(Turn& turn, std::span<const LogPlace> begun) const {
     turn.kinds_.push_back(LogKind::empty);
     turn.records_.push_back(0);
     turn.first_seqs_.push_back(0);
-    turn.ends_.push_back(turn.batch_.puts.size());
+    turn.ends_.push_back(turn.changes_.size());
   }
 }
 

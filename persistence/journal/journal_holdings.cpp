@@ -95,7 +95,7 @@ std::expected<void, StorageError> Journal::host_shards(std::span<const ShardNumb
 }
 
 std::expected<void, std::string> Journal::recover_holdings(const keys::Format& format) {
-  if (format.version != keys::format_version_partial) return {};
+  if (!format.is_partial()) return {};
   has_feed_ = false;
   const auto held = shards_held_by(store_);
   if (!held) return std::unexpected<std::string>("can't read which shards the store holds");

@@ -56,7 +56,7 @@ std::expected<std::unique_ptr<Journal>, std::string> Journal::open(Store& store,
   if (!format) return failure("the format record is damaged");
   if (!keys::knows_format(format->version))
     return std::unexpected(std::format("this is format {}; this version supports formats up to {}",
-                                       format->version, keys::format_version_partial));
+                                       format->version, keys::format_version_newest));
   const auto ours = check_application(store, journal->options_.application);
   if (!ours) return std::unexpected(ours.error());
   if (format->shard_count != journal->shard_count())

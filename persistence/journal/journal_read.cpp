@@ -137,6 +137,26 @@ std::expected<std::vector<std::string>, StorageError> Journal::read_bytes(
   return records;
 }
 
+std::expected<std::vector<Record>, StorageError> Journal::read_wanted(ShardNumber shard,
+                                                                      Offset from, Offset until,
+                                                                      std::size_t bytes_max,
+                                                                      RecordFilter wanted) const {
+  std::vector<Record> records;
+  const auto cursor =
+      store_.scan(Family::journal, {keys::journal(shard, from), keys::journal(shard, until)});
+  if (is_dropped(*this, shard)) return not_held;
+  Offset next = from;
+  for (std::size_t bytes = 0; cursor->valid() && bytes <= bytes_max; cursor->next(), ++next) {
+    const auto parts = read_record_parts(cursor->value(), shard, next);
+    if (!parts) break;
+    if (next + 1 < until && !wanted(parts->type, parts->stream)) continue;
+    bytes += cursor->value().size();
+    records.push_back(to_record(*parts));
+  }
+  if (records.empty()) return std::unexpected(cursor->error().value_or(StorageError::corrupt));
+  return records;
+}
+
 std::expected<std::vector<Record>, StorageError> Journal::read_shard(ShardNumber shard, Offset from,
                                                                      std::size_t limit) const {
   std::vector<Record> records;
@@ -204,21 +224,12 @@ std::expected<std::vector<Row>, StorageError> Journal::read_rows(const RowQuery&
   return rows;
 }
 
-// Most runs are one or two records, which are looked up; one of a copy has thousands.
 std::expected<std::vector<Record>, StorageError> Journal::read_run(ShardNumber shard, Offset from,
                                                                    std::size_t count) const {
-  constexpr std::size_t scanned_min = 32;
-  if (count >= scanned_min) {
-    auto scanned = read_shard(shard, from, count);
-    if (scanned && scanned->size() < count) return corrupt;
-    return scanned;
-  }
-  std::vector<Record> records;
-  while (records.size() < count) {
-    auto record = read_record(shard, from + records.size());
-    if (!record) return std::unexpected(record.error());
-    records.push_back(*std::move(record));
-  }
+  if (count == 0) return {};
+  auto records = read_wanted(shard, from, from + count, std::numeric_limits<std::size_t>::max(),
+                             [](std::uint16_t, std::string_view) { return true; });
+  if (records && records->size() < count) return corrupt;
   return records;
 }
 

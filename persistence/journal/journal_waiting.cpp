@@ -173,9 +173,7 @@ void Journal::take_out(Turn& turn, ShardNumber shard, StorageError why) {
   }
   const std::size_t first = place == 0 ? 0 : turn.ends_[place - 1];
   const std::size_t count = turn.ends_[place] - first;
-  auto& puts = turn.batch_.puts;
-  puts.erase(puts.begin() + static_cast<std::ptrdiff_t>(first),
-             puts.begin() + static_cast<std::ptrdiff_t>(first + count));
+  turn.changes_.erase(first, count);
   for (std::size_t behind = place; behind < turn.ends_.size(); ++behind)
     turn.ends_[behind] -= count;
   turn.entries_.erase(turn.entries_.begin() + at);
@@ -188,7 +186,10 @@ void Journal::take_out(Turn& turn, ShardNumber shard, StorageError why) {
 
 std::vector<std::string> Journal::encode(const Turn& turn) const {
   check_turn(turn);
-  return encode_entries(turn.batch_, logged_entries(turn), turn.ends_);
+  std::vector<std::string> encoded;
+  encoded.reserve(turn.entries_.size());
+  for (const LoggedEntry& entry : logged_entries(turn)) encoded.push_back(encode_entry(entry));
+  return encoded;
 }
 
 std::expected<RedoNumber, StorageError> Journal::sync(const std::string& record) const {

@@ -17,6 +17,11 @@ constexpr std::size_t fixed_bytes_max = 1 + 2 + 8 + 8 + 8 + 2 + 2 + 8 + 16 + 3 +
 
 std::string encode_record(const RecordParts& record) {
   ByteWriter bytes;
+  put_record(bytes, record);
+  return bytes.take();
+}
+
+void put_record(ByteWriter& bytes, const RecordParts& record) {
   bytes.reserve(fixed_bytes_max + record.stream.size() + record.payload.size())
       .u8(record_form)
       .u16(record.shard)
@@ -30,12 +35,21 @@ std::string encode_record(const RecordParts& record) {
           {reinterpret_cast<const char*>(record.previous_hash.data()), record.previous_hash.size()})
       .text(record.stream)
       .text(record.payload);
-  const std::uint32_t crc = crc32c(bytes.view());
-  return bytes.u32(crc).take();
+  bytes.u32(crc32c(bytes.view()));
+}
+
+Record to_record(const RecordParts& parts) {
+  return {parts.shard, parts.offset, parts.epoch, std::string{parts.stream},  parts.version,
+          parts.type,  parts.schema, parts.time,  std::string{parts.payload}, parts.previous_hash};
 }
 
 std::expected<Record, StorageError> decode_record(std::string_view bytes, ShardNumber shard,
                                                   Offset offset) {
+  return read_record_parts(bytes, shard, offset).transform(to_record);
+}
+
+std::expected<RecordParts, StorageError> read_record_parts(std::string_view bytes,
+                                                           ShardNumber shard, Offset offset) {
   const auto corrupt = std::unexpected(StorageError::corrupt);
   if (bytes.size() < crc_bytes) return corrupt;
   const std::string_view body = bytes.substr(0, bytes.size() - crc_bytes);
@@ -43,7 +57,7 @@ std::expected<Record, StorageError> decode_record(std::string_view bytes, ShardN
 
   ByteReader reader{body};
   if (reader.u8() != record_form) return corrupt;
-  Record record;
+  RecordParts record;
   record.shard = reader.u16();
   record.offset = reader.u64();
   record.epoch = reader.u64();

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/bytes.hpp"
 #include "persistence/journal.hpp"
 
 namespace usher {
@@ -25,8 +26,15 @@ struct RecordParts {
   std::string_view payload;
 };
 [[nodiscard]] std::string encode_record(const RecordParts& record);
+// The same into an empty writer.
+void put_record(ByteWriter& bytes, const RecordParts& record);
 
 // Corrupt when the checksum, the form or a length is wrong, or when it is another place's record.
+// The parts point into `bytes`.
+[[nodiscard]] std::expected<RecordParts, StorageError> read_record_parts(std::string_view bytes,
+                                                                         ShardNumber shard,
+                                                                         Offset offset);
+[[nodiscard]] Record to_record(const RecordParts& parts);
 [[nodiscard]] std::expected<Record, StorageError> decode_record(std::string_view bytes,
                                                                 ShardNumber shard, Offset offset);
 

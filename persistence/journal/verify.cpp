@@ -115,7 +115,7 @@ bool Verification::read_format() {
   if (!keys::knows_format(format->version))
     return find({}, {}, std::format("unknown format {}", format->version)), false;
   report_.shard_count = format->shard_count;
-  has_feed_ = format->version != keys::format_version_partial;
+  has_feed_ = !format->is_partial();
   auto held = shards_held_by(store_);
   if (!held) return find({}, {}, "a tombstone " + unreadable(held.error())), false;
   report_.held = *std::move(held);

@@ -11,6 +11,7 @@
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
 #include "persistence/rocksdb/rocksdb_database.hpp"
+#include "persistence/rocksdb/segment_codec.hpp"
 #include "persistence/rocksdb/write_behind.hpp"
 
 namespace usher {
@@ -28,13 +29,16 @@ constexpr const char* emptied = "emptied";
 
 using Iterator = std::unique_ptr<rocksdb::Iterator>;
 
-Sweeper::Tables tables_with(std::vector<std::string> keys) {
+// `reach` gives the greatest key under which the value of a key may be stored.
+Sweeper::Tables tables_with(std::vector<std::string> keys, std::string (*reach)(std::string_view)) {
   std::sort(keys.begin(), keys.end());
-  return [keys = std::move(keys)](const std::string& first, const std::string& last) {
-    const auto next = std::lower_bound(keys.begin(), keys.end(), first);
-    return next != keys.end() && *next <= last;
+  return [keys = std::move(keys), reach](const std::string& first, const std::string& last) {
+    const auto behind = std::upper_bound(keys.begin(), keys.end(), last);
+    return behind != keys.begin() && reach(*std::prev(behind)) >= first;
   };
 }
+
+std::string own_key(std::string_view key) { return std::string{key}; }
 
 }  // namespace
 }  // namespace erasing
@@ -127,8 +131,10 @@ bool Eraser::erase_pending() {
       !outlast_readers() || !succeeded(database_.flush()))
     return false;
   Sweeper& sweeper = *database_.sweeper;
-  if (!sweeper.rewrite(database_.family(Family::journal), erasing::tables_with(records)) ||
-      !sweeper.rewrite(database_.family(Family::snapshots), erasing::tables_with(snapshots)) ||
+  if (!sweeper.rewrite(database_.family(Family::journal),
+                       erasing::tables_with(records, bound_for_segments)) ||
+      !sweeper.rewrite(database_.family(Family::snapshots),
+                       erasing::tables_with(snapshots, erasing::own_key)) ||
       !sweeper.rewrite(database_.redo, [](const auto&, const auto&) { return true; }))
     return false;
   // A repeated snapshot transfer may have written the records again meanwhile.
@@ -147,11 +153,12 @@ std::vector<Eraser::Pending> Eraser::pending(bool only_new) const {
     if (only_new && at->value() == erasing::emptied) continue;
     Pending& each = found.emplace_back(Pending{at->key().ToString(), {}});
     const std::string key = each.marker.substr(prefix.size());
-    std::string bytes;
-    if (!database_.db->Get({}, database_.family(Family::journal), key, &bytes).ok()) continue;
+    rocksdb::PinnableSlice bytes;
+    if (!get_record(database_, {}, key, bytes).ok()) continue;
     ByteReader place{key};
     const ShardNumber shard = place.u16();
-    if (auto record = decode_record(bytes, shard, place.u64())) each.record = *std::move(record);
+    if (auto record = decode_record(bytes.ToStringView(), shard, place.u64()))
+      each.record = *std::move(record);
   }
   return found;
 }
@@ -167,11 +174,13 @@ bool Eraser::empty_records(const Record& erasing, std::vector<std::string>& keys
     const auto offset = keys::read_stream_value(at->value().ToStringView());
     if (!offset) continue;
     const std::string key = keys::journal(erasing.shard, *offset);
-    std::string bytes;
+    rocksdb::PinnableSlice bytes;
     // Other readers report damage, and an unreadable record must not stop the node.
-    if (!database_.db->Get({}, journal, key, &bytes).ok()) continue;
-    if (is_erasable(bytes)) keys.push_back(key);
-    if (const auto empty = erased(bytes)) succeeded(batch.Put(journal, key, *empty));
+    if (!get_record(database_, {}, key, bytes).ok()) continue;
+    if (is_erasable(bytes.ToStringView())) keys.push_back(key);
+    const auto empty = erased(bytes.ToStringView());
+    if (empty && succeeded(database_.segments.take_apart(key)))
+      succeeded(batch.Put(journal, key, *empty));
   }
   return batch.Count() > 0 && succeeded(database_.write_unlogged(batch));
 }

@@ -1,6 +1,7 @@
 #include "persistence/rocksdb/key_frontier.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/bytes.hpp"
 
@@ -42,6 +43,11 @@ void KeyFrontier::apply(std::span<const RedoChange> changes) {
     recent_[young_].add(change.family, change.key);
     if (++young_keys_ == generation_keys_) rotate();
   }
+}
+
+bool KeyFrontier::is_first_try(std::string_view key) {
+  const std::lock_guard lock{mutex_};
+  return !std::exchange(groups_[group_of(key)].was_tried, true);
 }
 
 void KeyFrontier::set_bound(std::string_view key, std::string_view greatest) {

@@ -31,12 +31,15 @@ class KeyFrontier {
   [[nodiscard]] Verdict check(Family family, std::string_view key);
   // Must see every change since the store was opened, before any reader can.
   void apply(std::span<const RedoChange> changes);
+  // True once for each group. A search for its bound that may not read the disk can fail each time.
+  [[nodiscard]] bool is_first_try(std::string_view key);
   // `greatest`: of the group of `key` in all `families`, at any time since the store was opened.
   void set_bound(std::string_view key, std::string_view greatest);
 
  private:
   struct Group {
     bool has_bound = false;
+    bool was_tried = false;
     std::string bound;
     std::array<std::string, 2> greatest;  // in each of recent_
   };

@@ -80,6 +80,7 @@ bool Purger::delete_ranges(const ShardSet& shards) {
     const KeyRange range = keys::all_with(keys::shard_prefix(shard));
     for (const Family family : families_by_shard)
       succeeded(batch.DeleteRange(database_.family(family), range.lower, range.upper));
+    database_.segments.forget(shard);
     for (const std::string& key : meta_keys_of(shard))
       succeeded(batch.Delete(database_.family(Family::meta), key));
   }

@@ -304,7 +304,7 @@ std::expected<BackupInfo, std::string> chosen_of(const std::vector<BackupInfo>& 
 bool is_partial(const Store& store) {
   const auto stored = store.get(Family::meta, keys::format()).value_or(std::nullopt);
   const auto format = stored ? keys::read_format_value(*stored) : std::nullopt;
-  return format && format->version == keys::format_version_partial;
+  return format && format->is_partial();
 }
 
 // What was copied becomes a store.

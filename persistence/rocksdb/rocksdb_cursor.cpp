@@ -10,7 +10,7 @@ RocksdbCursor::RocksdbCursor(std::shared_ptr<RocksdbDatabase> database,
     : database_(std::move(database)),
       moment_(std::move(moment)),
       family_(family),
-      range_(std::move(range)),
+      range_(family == Family::journal ? stored_range_of(std::move(range)) : std::move(range)),
       lower_(slice(range_.lower)),
       upper_(slice(range_.upper)) {
   rocksdb::ReadOptions options;

@@ -37,7 +37,8 @@ class RocksdbCursor final : public Cursor {
   // So many deletions between two rows are a gap: they take longer than a jump.
   static constexpr std::uint64_t gap_deletions_min = 64;
 
-  // `moment`: shared by several cursors; null: this one.
+  // `moment`: shared by several cursors; null: this one. Of the family `journal` it shows what is
+  // stored, for records_in().
   RocksdbCursor(std::shared_ptr<RocksdbDatabase> database,
                 std::shared_ptr<const RocksdbSnapshot> moment, Family family, KeyRange range,
                 Reach reach = Reach::disk);

@@ -18,6 +18,7 @@
 #include "persistence/rocksdb/rocksdb_pace.hpp"
 #include "persistence/rocksdb/rocksdb_reads.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
+#include "persistence/rocksdb/segments.hpp"
 #include "persistence/rocksdb/snapshot_cache.hpp"
 #include "persistence/rocksdb/sweeper.hpp"
 
@@ -145,6 +146,7 @@ struct RocksdbDatabase {
   const std::shared_ptr<TablePace> pace = std::make_shared<TablePace>();
   Gaps gaps;
   KeyFrontier frontier;
+  SegmentWriter segments{*this};
   std::unique_ptr<SnapshotCache> snapshots;  // null when it is only read
   std::unique_ptr<Sweeper> sweeper;          // null when it is only read
 };

@@ -16,11 +16,15 @@ namespace {
 
 constexpr std::size_t word_bytes = sizeof(std::uint64_t);
 
-rocksdb::Slice key_and_number_of(const char* entry) {
-  constexpr std::uint8_t one_byte_max = 0x7f;
-  const auto length = static_cast<std::uint8_t>(*entry);
-  return length <= one_byte_max ? rocksdb::Slice{entry + 1, length}
-                                : rocksdb::GetLengthPrefixedSlice(entry);
+// It calls nothing, so that a comparison saves no registers.
+inline rocksdb::Slice key_and_number_of(const char* entry) {
+  std::size_t length = 0;
+  for (unsigned shift = 0;; shift += 7) {
+    const auto byte = static_cast<std::uint8_t>(*entry++);
+    length |= std::size_t{byte & 0x7fU} << shift;
+    if (byte < 0x80) [[likely]]
+      return {entry, length};
+  }
 }
 
 std::uint64_t number_of(const rocksdb::Slice& key) {
@@ -33,9 +37,9 @@ std::uint64_t number_of(const rocksdb::Slice& key) {
 inline int order_of(const rocksdb::Slice& one, const rocksdb::Slice& other) {
   const std::size_t common = std::min(one.size(), other.size()) - word_bytes;
   for (std::size_t at = 0; at < common; at += word_bytes) {
+    if (std::memcmp(one.data() + at, other.data() + at, word_bytes) == 0) continue;
     const std::uint64_t its = big_endian_at<word_bytes>(one.data() + at);
     const std::uint64_t others = big_endian_at<word_bytes>(other.data() + at);
-    if (its == others) continue;
     const auto alike = static_cast<std::size_t>(std::countl_zero(its ^ others)) / 8;
     if (at + alike < common) return its < others ? -1 : 1;
   }

@@ -152,8 +152,10 @@ std::unique_ptr<Cursor> started(std::unique_ptr<RocksdbCursor> cursor,
                                 const std::shared_ptr<const RedoOverlay>& overlay, Family family,
                                 const KeyRange& range) {
   cursor->start();
-  if (!overlay) return cursor;
-  return read_through(overlay, family, range, std::move(cursor));
+  std::unique_ptr<Cursor> entries = std::move(cursor);
+  if (family == Family::journal) entries = records_in(std::move(entries), range);
+  if (!overlay) return entries;
+  return read_through(overlay, family, range, std::move(entries));
 }
 
 std::expected<std::optional<std::string>, StorageError> read_one(
@@ -170,7 +172,9 @@ std::expected<std::optional<std::string>, StorageError> read_one(
   }
   rocksdb::PinnableSlice value;
   const rocksdb::Status read =
-      database.db->Get(options, database.family(family), slice(key), &value);
+      family == Family::journal
+          ? get_record(database, options, key, value)
+          : database.db->Get(options, database.family(family), slice(key), &value);
   if (non_blocking && non_blocking->has_refused())
     return std::unexpected(StorageError::not_in_memory);
   database.read_failures->count_if_failed(read);
@@ -185,11 +189,12 @@ std::expected<std::optional<std::string>, StorageError> read_one(
 bool is_beyond_frontier(RocksdbDatabase& database, Family family, std::string_view key,
                         Reach reach) {
   const auto verdict = database.frontier.check(family, key);
-  if (verdict != KeyFrontier::Verdict::needs_bound || reach == Reach::memory)
-    return verdict == KeyFrontier::Verdict::absent;
+  if (verdict != KeyFrontier::Verdict::needs_bound) return verdict == KeyFrontier::Verdict::absent;
+  if (reach == Reach::memory && !database.frontier.is_first_try(key)) return false;
   const KeyRange group = keys::all_with(std::string{key.substr(0, KeyFrontier::group_bytes)});
   const rocksdb::Slice lower = slice(group.lower), upper = slice(group.upper);
   rocksdb::ReadOptions options;
+  options.read_tier = tier(reach);
   options.iterate_lower_bound = &lower;
   if (!upper.empty()) options.iterate_upper_bound = &upper;
   std::string greatest;
@@ -590,6 +595,8 @@ std::size_t RocksdbStore::changes_waiting() const { return behind_ ? behind_->wa
 void RocksdbStore::purge(std::uint16_t shard) {
   if (purger_) purger_->add(shard);
 }
+
+void RocksdbStore::allow_segments() { database_->segments.allow(); }
 
 bool RocksdbStore::is_purging(std::uint16_t shard) const { return purger_ && purger_->has(shard); }
 

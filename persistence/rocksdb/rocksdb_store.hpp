@@ -122,6 +122,7 @@ class RocksdbStore final : public Store {
   std::size_t changes_waiting() const override;  // those that are not in their families yet
   void purge(std::uint16_t shard) override;
   bool is_purging(std::uint16_t shard) const override;
+  void allow_segments() override;
   std::uint64_t approximate_bytes() const override;
   // Nothing had ever been acknowledged in this directory when it was opened.
   [[nodiscard]] bool is_new() const { return bound_at_start_.writes == 0; }

@@ -17,6 +17,7 @@ namespace usher {
 namespace {
 
 constexpr int part_changes = 256;               // a fraction of a millisecond
+constexpr std::size_t part_bytes = 128 << 10;   // likewise
 constexpr std::chrono::seconds flush_delay{5};  // a node that begins has better things to do
 
 // What is looked up by key, or (a stream) by the beginning of its keys. Everything else is scanned.
@@ -214,24 +215,25 @@ bool WriteBehind::write(Generation& generation) {
   keep_newest(generation.changes);
 
   rocksdb::WriteBatch batch;
-  rocksdb::Status status;
+  rocksdb::Status status = database_.segments.prepare();
   std::string_view stream;  // of the change before
-  std::vector<std::string> erasures;
-  for (const RedoChange& change : generation.changes) {
+  for (std::span<const RedoChange> left = generation.changes; !left.empty() && status.ok();) {
+    const RedoChange& change = left.front();
     fetch_ahead_of(change, generation.changes);
     // A stream's entries are seen together: who reads it may do so at any moment.
     const bool goes_on =
         change.family == Family::streams && keys::without_version(change.key) == stream;
     // Where shards end, what the feed has and the mark are one part: a start goes by all of them.
     const bool is_last = change.family == Family::meta || change.family == Family::feed;
-    if (batch.Count() >= part_changes && !goes_on && !is_last) write_part(batch, status);
-    if (!status.ok()) break;
+    const bool is_full = batch.Count() >= part_changes || batch.GetDataSize() >= part_bytes;
+    if (is_full && !goes_on && !is_last) write_part(batch, status);
     if (change.family == Family::streams) stream = keys::without_version(change.key);
-    auto* family = database_.family(change.family);
-    status = change.value ? batch.Put(family, slice(change.key), slice(*change.value))
-                          : batch.Delete(family, slice(change.key));
-    if (change.family == Family::journal && is_erasing(change.value.value_or("")))
-      erasures.push_back(erasure_marker(change.key));
+    if (status.ok()) status = database_.segments.add(left, batch);
+  }
+  std::vector<std::string> erasures;
+  for (const RedoChange& change : generation.changes) {
+    if (change.family != Family::journal) break;  // that family sorts first
+    if (is_erasing(change.value.value_or(""))) erasures.push_back(erasure_marker(change.key));
   }
   for (const std::string& marker : erasures)
     if (status.ok()) status = batch.Put(database_.family(Family::meta), marker, "");

@@ -1,6 +1,7 @@
 #include "persistence/wal/redo.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "base/bytes.hpp"
@@ -57,17 +58,8 @@ void read_changes(ByteReader& reader, std::vector<RedoChange>& changes) {
   }
 }
 
-void write_change(ByteWriter& bytes, const WriteBatch::Put& put) {
-  const auto family = static_cast<unsigned>(put.family);
-  bytes.u8(static_cast<std::uint8_t>(family << 1 | (put.value ? 1 : 0))).text(put.key);
-  if (put.value) bytes.text(*put.value);
-}
-
-std::size_t change_bytes(const WriteBatch::Put& put) {
-  std::size_t bytes = 1;
-  for (std::size_t size : {put.key.size(), put.value ? put.value->size() : 0})
-    for (bytes += size + 1; size >= 0x80; size >>= 7) ++bytes;
-  return put.value ? bytes : bytes - 1;
+void write_changes(ByteWriter& bytes, const WriteBatch& batch) {
+  for (const WriteBatch::Put& put : batch.puts) put_change(bytes, {put.family, put.key, put.value});
 }
 
 LoggedPromise read_logged_promise(ByteReader& reader) {
@@ -166,14 +158,15 @@ std::string read_turn(ByteReader& reader, std::uint8_t form,
   return derive(entries, promises, newest, changes);
 }
 
-// The first bytes of a place in the order, as numbers. Most comparisons end with them, and touch no
-// key: they reach beyond a shard and an offset, or the time with which an id begins.
-using Rank = std::pair<std::uint64_t, std::uint64_t>;
-Rank rank_of(const RedoChange& change) {
+// The first 16 bytes of a key, which hold a shard and an offset or a whole stream name. Most
+// comparisons end with them.
+__extension__ using Rank = unsigned __int128;
+Rank rank_of(std::string_view key) {
   constexpr std::size_t word = sizeof(std::uint64_t);
-  char first[2 * word] = {static_cast<char>(change.family)};
-  change.key.copy(first + 1, sizeof first - 1);
-  return {big_endian_at<word>(first), big_endian_at<word>(first + word)};
+  std::array<char, 2 * word> padded{};
+  if (key.size() < padded.size()) key.copy(padded.data(), key.size());
+  const char* const first = key.size() < padded.size() ? padded.data() : key.data();
+  return Rank{big_endian_at<word>(first)} << 8 * word | big_endian_at<word>(first + word);
 }
 
 }  // namespace
@@ -193,21 +186,20 @@ std::string encode_redo(const WriteBatch& batch) {
   ByteWriter bytes;
   bytes.reserve(size).u8(form_batch);
   write_newest(bytes, batch.newest);
-  for (const WriteBatch::Put& put : batch.puts) write_change(bytes, put);
+  write_changes(bytes, batch);
   const std::uint32_t crc = crc32c(bytes.view());
   return bytes.u32(crc).take();
 }
 
 namespace {
 
-// Up to its changes, which are so many bytes.
-void write_head(ByteWriter& bytes, const LoggedEntry& entry, std::size_t changes) {
+void write_entry(ByteWriter& bytes, const LoggedEntry& entry) {
   bytes.u16(entry.shard).u8(static_cast<std::uint8_t>(entry.kind));
   bytes.varint(entry.index).varint(entry.term).varint(entry.next).varint(entry.records);
   if (entry.kind == LogKind::copied) bytes.varint(entry.since);
   bytes.i64(entry.stamp);
   bytes.raw({reinterpret_cast<const char*>(entry.last_hash.data()), entry.last_hash.size()});
-  bytes.varint(changes);
+  bytes.text(entry.changes);
 }
 
 std::size_t promises_bytes_max(std::size_t count) {
@@ -225,62 +217,36 @@ std::string with_checksum(ByteWriter& bytes) {
   return bytes.u32(crc).take();
 }
 
-// By entry, those of the batch from `ends` before it to its own.
-std::vector<std::size_t> sizes_of_changes(const WriteBatch& batch,
-                                          const std::vector<std::size_t>& ends) {
-  std::vector<std::size_t> sizes;
-  sizes.reserve(ends.size());
-  std::size_t put = 0;
-  for (const std::size_t end : ends) {
-    std::size_t size = 0;
-    for (; put < end; ++put) size += change_bytes(batch.puts[put]);
-    sizes.push_back(size);
-  }
-  return sizes;
-}
-
 }  // namespace
 
-std::string encode_turn(const WriteBatch& batch, const std::vector<LoggedEntry>& entries,
-                        const std::vector<std::size_t>& ends) {
-  INVARIANT(entries.size() == ends.size() && ends.back() == batch.puts.size());
-  const auto sizes = sizes_of_changes(batch, ends);
-  std::size_t size = head_bytes + checksum_bytes + entries.size() * entry_bytes_max;
-  for (const std::size_t changes : sizes) size += changes;
-  ByteWriter bytes;
-  bytes.reserve(size).u8(form_turn);
-  write_newest(bytes, batch.newest);
-  std::size_t put = 0;
-  for (std::size_t i = 0; i < entries.size(); ++i) {
-    write_head(bytes, entries[i], sizes[i]);
-    for (; put < ends[i]; ++put) write_change(bytes, batch.puts[put]);
-  }
-  return with_checksum(bytes);
+void put_change(ByteWriter& bytes, const RedoChange& change) {
+  const auto family = static_cast<unsigned>(change.family);
+  bytes.u8(static_cast<std::uint8_t>(family << 1 | (change.value ? 1 : 0))).text(change.key);
+  if (change.value) bytes.text(*change.value);
 }
 
-std::vector<std::string> encode_entries(const WriteBatch& batch,
-                                        const std::vector<LoggedEntry>& entries,
-                                        const std::vector<std::size_t>& ends) {
-  INVARIANT(entries.size() == ends.size());
-  const auto sizes = sizes_of_changes(batch, ends);
-  std::vector<std::string> encoded;
-  encoded.reserve(entries.size());
-  std::size_t put = 0;
-  for (std::size_t i = 0; i < entries.size(); ++i) {
-    ByteWriter bytes;
-    bytes.reserve(entry_bytes_max + sizes[i]);
-    write_head(bytes, entries[i], sizes[i]);
-    for (; put < ends[i]; ++put) write_change(bytes, batch.puts[put]);
-    encoded.push_back(bytes.take());
-  }
-  return encoded;
+std::string encode_changes(const WriteBatch& batch) {
+  ByteWriter bytes;
+  write_changes(bytes, batch);
+  return bytes.take();
+}
+
+std::string encode_turn(const std::optional<NewestRecord>& newest,
+                        const std::vector<LoggedEntry>& entries) {
+  std::size_t size = head_bytes + checksum_bytes;
+  for (const LoggedEntry& entry : entries) size += entry_bytes_max + entry.changes.size();
+  ByteWriter bytes;
+  bytes.reserve(size).u8(form_turn);
+  write_newest(bytes, newest);
+  for (const LoggedEntry& entry : entries) write_entry(bytes, entry);
+  return with_checksum(bytes);
 }
 
 std::string encode_entry(const LoggedEntry& entry) {
   ByteWriter bytes;
   bytes.reserve(entry_bytes_max + entry.changes.size());
-  write_head(bytes, entry, entry.changes.size());
-  return bytes.raw(entry.changes).take();
+  write_entry(bytes, entry);
+  return bytes.take();
 }
 
 LoggedEntry read_entry(std::string_view bytes) {
@@ -320,10 +286,7 @@ std::string encode_committed(const std::optional<NewestRecord>& newest,
   bytes.reserve(size).u8(form_proposal);
   write_newest(bytes, newest);
   write_promises(bytes, promises);
-  for (const LoggedEntry& entry : entries) {
-    write_head(bytes, entry, entry.changes.size());
-    bytes.raw(entry.changes);
-  }
+  for (const LoggedEntry& entry : entries) write_entry(bytes, entry);
   return with_checksum(bytes);
 }
 
@@ -415,15 +378,18 @@ void keep_newest(std::vector<RedoChange>& changes) {
   const auto is_before = [](const Place& a, const Place& b) {
     return a.rank != b.rank ? a.rank < b.rank : a.change->key < b.change->key;
   };
-  std::vector<Place> places;
-  places.reserve(changes.size());
-  for (const RedoChange& change : changes) places.push_back({rank_of(change), &change});
-  std::stable_sort(places.begin(), places.end(), is_before);
+  std::array<std::vector<Place>, family_count> families;
+  for (const RedoChange& change : changes)
+    families[std::to_underlying(change.family)].push_back({rank_of(change.key), &change});
   std::vector<RedoChange> newest;
   newest.reserve(changes.size());
-  for (std::size_t i = 0; i < places.size(); ++i)
-    if (i + 1 == places.size() || is_before(places[i], places[i + 1]))
-      newest.push_back(*places[i].change);
+  for (std::vector<Place>& places : families) {
+    if (!std::is_sorted(places.begin(), places.end(), is_before))
+      std::stable_sort(places.begin(), places.end(), is_before);
+    for (std::size_t i = 0; i < places.size(); ++i)
+      if (i + 1 == places.size() || is_before(places[i], places[i + 1]))
+        newest.push_back(*places[i].change);
+  }
   changes = std::move(newest);
 }
 

@@ -17,6 +17,7 @@
 #include <string_view>
 #include <vector>
 
+#include "base/bytes.hpp"
 #include "persistence/checksum.hpp"
 #include "persistence/store.hpp"
 
@@ -45,7 +46,7 @@ struct LoggedEntry {
   // Of a copy: what was applied before it. It brings the shard from there to its own index, as all
   // the entries between would have, and replaces what waits of them.
   LogIndex since = 0;
-  std::string_view changes{};  // as bytes; of a record that is written: set by its writer
+  std::string_view changes{};  // as bytes
 };
 
 // What a replica has promised about one shard's log, and up to where it knows it to be committed.
@@ -85,16 +86,14 @@ struct RedoEnd {
 [[nodiscard]] std::optional<RedoNumber> read_redo_key(std::string_view key);
 
 [[nodiscard]] std::string encode_redo(const WriteBatch& batch);
-// A record of turns. An entry's changes are those of the batch from the entry's place in `ends`
-// before it (0: the first one's) to its own; its `changes` are not looked at.
-[[nodiscard]] std::string encode_turn(const WriteBatch& batch,
-                                      const std::vector<LoggedEntry>& entries,
-                                      const std::vector<std::size_t>& ends);
-// Each entry of such a turn by itself, as its bytes stand in a record: what replicas send each
-// other, and keep for each other.
-[[nodiscard]] std::vector<std::string> encode_entries(const WriteBatch& batch,
-                                                      const std::vector<LoggedEntry>& entries,
-                                                      const std::vector<std::size_t>& ends);
+// The form of LoggedEntry::changes.
+void put_change(ByteWriter& bytes, const RedoChange& change);
+[[nodiscard]] std::string encode_changes(const WriteBatch& batch);
+// A record of turns.
+[[nodiscard]] std::string encode_turn(const std::optional<NewestRecord>& newest,
+                                      const std::vector<LoggedEntry>& entries);
+// One entry, as its bytes stand in a record: what replicas send each other, and keep for each
+// other.
 [[nodiscard]] std::string encode_entry(const LoggedEntry& entry);
 // Of such bytes; of those that come from another node nullopt if they are no entry, or one whose
 // changes can't be made. Points into them.

@@ -58,7 +58,7 @@ class Plan {
 
   void note_format(std::string_view value) {
     const auto format = keys::read_format_value(value);
-    has_feed_ = !format || format->version != keys::format_version_partial;
+    has_feed_ = !format || !format->is_partial();
   }
 
   // The values that a plain batch puts into `meta`.

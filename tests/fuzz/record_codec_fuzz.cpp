@@ -8,6 +8,7 @@
 #include "persistence/journal/erasure.hpp"
 #include "persistence/journal/record_codec.hpp"
 #include "persistence/key_layout.hpp"
+#include "persistence/rocksdb/segment_codec.hpp"
 #include "persistence/wal/acked_file.hpp"
 #include "tests/fuzz/target.hpp"
 
@@ -94,6 +95,21 @@ void check_keys(std::string_view bytes) {
     demand(keys::row(row->view, row->key, row->shard) == bytes);
 }
 
+void check_segment(std::string_view bytes) {
+  if (const auto run = run_of_key(bytes)) {
+    demand(key_of_run(*run) == bytes);
+    const std::string first = keys::journal(run->shard, run->first());
+    const std::string bound = bound_for_segments(first);
+    demand(first <= bytes && (bound.empty() || bytes < bound));
+  }
+  const std::size_t count = bytes.empty() ? 0 : static_cast<std::uint8_t>(bytes.front());
+  const std::string_view value = bytes.substr(bytes.empty() ? 0 : 1);
+  const auto records = records_of_segment(value, count);
+  ByteWriter again;
+  for (const std::string_view record : records) again.text(record);
+  demand(records.empty() || (records.size() == count && again.view() == value));
+}
+
 void check_values(std::string_view bytes) {
   if (const auto offset = keys::read_stream_value(bytes))
     demand(keys::stream_value(*offset) == bytes);
@@ -120,6 +136,7 @@ int test_one_input(const std::uint8_t* data, std::size_t size) {
   for (const auto& tried : {bytes, with_checksum(bytes)}) {
     check_record(tried);
     check_keys(tried);
+    check_segment(tried);
     check_values(tried);
   }
   check_written_record(bytes);

@@ -57,7 +57,7 @@ void check_entry(std::string_view bytes) {
   demand(encode_entry(*entry) == bytes && encode_entry(read_entry(bytes)) == bytes);
   WriteBatch batch;
   add_changes(batch, read_entry_changes(entry->changes));
-  demand(encode_entries(batch, {*entry}, {batch.puts.size()}).front() == bytes);
+  demand(encode_changes(batch) == entry->changes);
   // Recovery can read whatever a replica accepts and writes to its log.
   demand(decode_redo(encode_proposal({bytes}, {})).has_value());
 }
@@ -86,12 +86,7 @@ void check_rewritten(const std::string& record, const RedoEntry& read) {
   }
   // No writer makes a turn without entries. It must change nothing.
   if (entries.empty()) return demand(read.changes.empty());
-  std::vector<std::size_t> ends;
-  for (const LoggedEntry& entry : entries) {
-    add_changes(batch, read_entry_changes(entry.changes));
-    ends.push_back(batch.puts.size());
-  }
-  demand(encode_turn(batch, entries, ends) == expected);
+  demand(encode_turn(read.newest, entries) == expected);
 }
 
 void check_record(const std::string& record) {

@@ -80,6 +80,21 @@ TEST_CASE_FIXTURE(ErasureSpec, "an erasing record removes its stream's payloads 
   CHECK(write(to_stream(1, "ben", 1, records({"goes on"}))).has_value());
 }
 
+TEST_CASE_FIXTURE(ErasureSpec, "an erasure reaches a record in a segment, and spares its others") {
+  const std::string in_segment = "Hx5nB2qLw8TzD6vKc3Ya";
+  journal->allow_segments();
+  Append both = to_stream(1, "ann", 2, {erasable(in_segment), {7, 1, "stays"}});
+  both.streams.push_back({"ben", 1, {erasable("his own")}});
+  REQUIRE(write(both).has_value());
+  SUBCASE("in the memtable") {}
+  SUBCASE("in the tables") { restart(); }
+  REQUIRE(write(to_stream(1, "ann", 4, {erasing})).has_value());
+  CHECK(testing::eventually([&] { return !is_in_files(place.dir, in_segment); }));
+  CHECK(payloads_of("ann") == Texts{"joined", "", "", "stays", "closed"});
+  CHECK(payloads_of("ben") == Texts{of_another, "his own"});
+  CHECK(verify(place.store()).is_clean());
+}
+
 TEST_CASE_FIXTURE(ErasureSpec, "an erasure leaves the later records of its stream") {
   erase();
   REQUIRE(write(to_stream(1, "ann", 3, {erasable("again")})).has_value());

@@ -142,8 +142,10 @@ TEST_CASE("entries of shards' logs are those of the specification") {
   WriteBatch batch;
   batch.put(Family::views, keys::row(1, "k", 3), "row");
   batch.newest = NewestRecord{42, 3, 1};
-  const LoggedEntry entry = example_entry();
-  const std::string bytes = encode_turn(batch, {entry}, {1});
+  const std::string row = encode_changes(batch);
+  LoggedEntry entry = example_entry();
+  entry.changes = row;
+  const std::string bytes = encode_turn(batch.newest, {entry});
   CHECK(std::map<std::string, std::string>{{"redo-value", bytes}} == examples("redo of logs"));
 
   const auto read = decode_redo(bytes);
@@ -165,10 +167,12 @@ TEST_CASE("entries of shards' logs are those of the specification") {
 TEST_CASE("a proposal, and what is kept of its promises, are those of the specification") {
   WriteBatch batch;
   batch.put(Family::views, keys::row(1, "k", 3), "row");
-  const LoggedEntry entry = example_entry();
+  const std::string row = encode_changes(batch);
+  LoggedEntry entry = example_entry();
+  entry.changes = row;
   const LoggedPromise promise{3, 2, 1, 16};
   const std::map<std::string, std::string> written{
-      {"redo-value", encode_proposal({encode_entries(batch, {entry}, {1}).front()}, {promise})},
+      {"redo-value", encode_proposal({encode_entry(entry)}, {promise})},
       {"promise-key", keys::promise(3)},
       {"promise-value", keys::promise_value(promise)}};
   CHECK(written == examples("proposal"));

@@ -293,11 +293,13 @@ TEST_CASE("what was taken out of a turn is not in it, and the rest is as it was"
 TEST_CASE("a proposal that is changed in any bit, cut or continued is damaged") {
   WriteBatch batch;
   batch.put(Family::views, "key", "value");
+  const std::string row = encode_changes(batch);
   const std::vector<LoggedEntry> entries{
-      {.shard = 3, .index = 300, .term = 2, .next = 4, .records = 1},
+      {.shard = 3, .index = 300, .term = 2, .next = 4, .records = 1, .changes = row},
       {.shard = 5, .kind = LogKind::empty, .index = 1, .term = 3},
       {.shard = 6, .kind = LogKind::copied, .index = 9, .term = 3, .since = 4}};
-  const auto bytes = encode_entries(batch, entries, {1, 1, 1});
+  std::vector<std::string> bytes(entries.size());
+  std::ranges::transform(entries, bytes.begin(), encode_entry);
   for (std::size_t i = 0; i < bytes.size(); ++i) {
     const auto entry = parse_entry(bytes[i]);
     REQUIRE(entry.has_value());

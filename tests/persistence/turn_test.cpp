@@ -119,15 +119,14 @@ TEST_CASE("a turn is one batch, however many shards it is about") {
 }
 
 TEST_CASE("entries of shards' logs that are changed in any bit, cut or continued are damaged") {
-  WriteBatch batch;
-  batch.put(Family::views, "key", "value");
-  batch.put(Family::journal, "other", "value");
-  batch.newest = NewestRecord{7, 5, 9};
+  const std::string first = encode_changes({{{Family::views, "key", "value"}}, {}});
+  const std::string last = encode_changes({{{Family::journal, "other", "value"}}, {}});
+  const NewestRecord newest{7, 5, 9};
   const std::vector<LoggedEntry> entries{
-      {.shard = 3, .index = 300, .term = 2, .next = 4, .records = 1},
+      {.shard = 3, .index = 300, .term = 2, .next = 4, .records = 1, .changes = first},
       {.shard = 5, .kind = LogKind::empty, .index = 1, .term = 3},
-      {.shard = 5, .index = 2, .term = 3, .next = 10, .records = 10, .stamp = -1}};
-  const std::string intact = encode_turn(batch, entries, {1, 1, 2});
+      {.shard = 5, .index = 2, .term = 3, .next = 10, .records = 10, .stamp = -1, .changes = last}};
+  const std::string intact = encode_turn(newest, entries);
   const auto read = read_logged_entries(intact);
   REQUIRE(read.size() == 3);
   CHECK(read[0].index == 300);
@@ -186,7 +185,7 @@ FOR_EVERY_STORE("a directory of format 4 goes on, and is of format 5 from the fi
 }
 
 TEST_CASE("a format that is older than those that are known, or newer, is refused") {
-  for (const std::uint32_t version : {3U, 7U}) {
+  for (const std::uint32_t version : {3U, 9U}) {
     JournalOn<MemoryPlace> journal;
     WriteBatch batch;
     batch.put(Family::meta, keys::format(), keys::format_value({version, 4}));

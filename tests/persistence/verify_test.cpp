@@ -250,10 +250,9 @@ TEST_CASE("a journal doesn't open on a store whose ends are wrong") {
   format.put(Family::meta, keys::format(), std::nullopt);
   CHECK(mentions(refusal(format), "no format but is not empty"));
   Sample newer;
-  newer.put(Family::meta, keys::format(),
-            keys::format_value({keys::format_version_partial + 1, 4}));
+  newer.put(Family::meta, keys::format(), keys::format_value({keys::format_version_newest + 1, 4}));
   CHECK(mentions(refusal(newer),
-                 "this is format " + std::to_string(keys::format_version_partial + 1)));
+                 "this is format " + std::to_string(keys::format_version_newest + 1)));
 }
 
 TEST_CASE("reading damage is an error, not a wrong answer") {

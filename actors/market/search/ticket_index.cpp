@@ -177,13 +177,22 @@ bool TicketIndex::index_row(const Row& row) {
   return id && index_stored(row.shard, *id);
 }
 
+// A seat is listed only while it is on resale, which an amendment begins and a reservation ends.
+static bool may_change_titles(std::uint16_t stored_type, std::string_view stream) {
+  const auto type = static_cast<RecordType>(stored_type);
+  return type == RecordType::show_edited || type == RecordType::show_moved ||
+         (type != RecordType::ticket_seat_held && type != RecordType::ticket_sold &&
+          key_of<Ticket>(stream));
+}
+
 bool TicketIndex::follow(ShardNumber number) {
   Shard& shard = shards_[number];
-  const auto records = read_log_batch(journal_, number, shard.next, options_.step_rows);
+  const auto records =
+      read_log_batch(journal_, number, shard.next, options_.step_rows, may_change_titles);
   if (records && !records->empty() &&
       std::all_of(records->begin(), records->end(),
                   [&](const Record& record) { return index_record(record); })) {
-    shard.next += records->size();
+    shard.next = records->back().offset + 1;
     return true;
   }
   shard = {};  // reloading gets past a damaged record
@@ -197,11 +206,10 @@ bool TicketIndex::index_record(const Record& record) {
     return show && index_stored_show(journal_, record.shard, *show, shards_[record.shard].shows);
   }
   const auto id = key_of<Ticket>(record.stream);
-  if (!id) return true;
+  if (!id || !may_change_titles(record.type, record.stream)) return true;
   TitleIndex& titles = shards_[record.shard].titles;
   // The most frequent events need no further read.
-  if (type == RecordType::ticket_reserved || type == RecordType::ticket_sold ||
-      type == RecordType::ticket_seat_held) {
+  if (type == RecordType::ticket_reserved) {
     update_title(titles, *id, nullptr);
   } else if (record.version == 1) {
     const auto event = decode_event<Ticket>(record.type, record.schema, record.payload);

@@ -10,6 +10,11 @@
 
 namespace usher {
 
+static bool may_change_totals(std::uint16_t type, std::string_view stream) {
+  return !stream.starts_with(stream_kind<Ticket>) ||
+         type == static_cast<std::uint16_t>(RecordType::ticket_amended);
+}
+
 RunningTotals::RunningTotals(const Journal& journal, bool counts_tests,
                              std::filesystem::path folder)
     : journal_(journal),
@@ -58,16 +63,21 @@ Answered<void> RunningTotals::read_log(ShardNumber shard, Followed& followed,
   const Offset end = journal_.shard_end(shard);
   for (std::size_t read = 0; position.next < end;) {
     if (read >= records_max) return failed_with(Failure::overloaded);
-    const auto records = read_log_batch(journal_, shard, position.next, page);
+    const Offset from = position.next;
+    const auto records = read_log_batch(journal_, shard, from, page, may_change_totals);
     if (!records || records->empty()) return failed_with(Failure::unavailable);
-    read += records->size();
-    records_read_ += records->size();
+    const std::size_t passed = records->back().offset + 1 - from;
+    read += passed;
+    records_read_ += passed;
     for (const Record& record : *records) {
-      if (followed.books.is_loaded && followed.books.position.next == record.offset) {
+      const auto is_next_for = [&](const auto& part) {
+        return part.is_loaded && part.position.next >= from && part.position.next <= record.offset;
+      };
+      if (is_next_for(followed.books)) {
         if (auto seen = see(record, followed.books.value); !seen) return seen;
         followed.books.position = ReadPosition::after(record);
       }
-      if (followed.names.is_loaded && followed.names.position.next == record.offset) {
+      if (is_next_for(followed.names)) {
         if (auto seen = see_contact(record, followed); !seen) return seen;
         followed.names.position = ReadPosition::after(record);
       }
