@@ -3,6 +3,7 @@
 // (ask_frames.hpp, docs/decisions/0006).
 #pragma once
 
+#include <caf/actor.hpp>
 #include <caf/allowed_unsafe_message_type.hpp>
 #include <caf/message.hpp>
 #include <functional>
@@ -94,6 +95,7 @@ using Notice = std::variant<Passivate, Farewell, Overdue, Deposed>;
 // Host -> journal actor, answered with AppendAnswer.
 struct AppendRequest {
   Append append;
+  caf::actor reminders = {};  // gets RemindersChanged after the commit
 };
 struct AppendAnswer {
   std::expected<Appended, StorageError> outcome;
@@ -136,10 +138,9 @@ struct Job {
   Trace trace = current_trace();  // the worker goes on with it
 };
 
-// Host -> the shard's reminder actor, after the commit that changed them.
+// Journal actor -> the shard's reminder actor, in the order of the commits that changed them.
 struct RemindersChanged {
   std::vector<ReminderChange> changes;
-  Offset at = 0;  // of the commit, in its shard
 };
 struct RemindersRead {
   std::expected<std::vector<ReminderKey>, StorageError> reminders;

@@ -26,9 +26,12 @@ Ask<A> in_the_background(typename A::Key key, typename A::Command command, TimeM
 
 class Outbox {
  public:
-  Outbox(caf::event_based_actor* self, const Runtime& runtime) : self_(self), runtime_(runtime) {}
+  Outbox(caf::event_based_actor* self, const Runtime& runtime, bool ends_a_wait = false)
+      : self_(self), runtime_(runtime), ends_a_wait_(ends_a_wait) {}
 
   [[nodiscard]] const Runtime& runtime() const { return runtime_; }
+  // A caller that waits (Ask::until) is about to get the state that these effects follow from.
+  [[nodiscard]] bool ends_a_wait() const { return ends_a_wait_; }
 
   template <class A>
   void tell(typename A::Key key, typename A::Command command) const {
@@ -55,6 +58,7 @@ class Outbox {
 
   caf::event_based_actor* self_;
   const Runtime& runtime_;
+  bool ends_a_wait_;
 };
 
 }  // namespace usher

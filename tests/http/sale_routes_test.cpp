@@ -112,8 +112,7 @@ TEST_CASE("past the decline limit a new card gets 429, and a repeat gets its fir
   const HeaderList keyed{api.as("bob"), {"Idempotency-Key", "k"}};
   REQUIRE(api.post("/api/payments", first, keyed).status == 201);
   const Refusal declined{Rejection::payment_declined, 0, {}, 0, "card_declined"};
-  api.context->market.declines.end_attempt({}, {"bob"}, std::unexpected{declined},
-                                           api.market.now());
+  api.context->market.declines.end_attempt({}, {"bob"}, std::unexpected{declined});
   const auto limited = api.pay("bob", api.reserve("bob", api.offer("ada")));
   CHECK(limited.status == 429);
   CHECK(limited.header("Retry-After") == "3600");

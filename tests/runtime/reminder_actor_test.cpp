@@ -52,7 +52,7 @@ struct RemindersSpec : Bench {
   ReminderKey key(std::string stream, DurationMs in_ms, ReminderName name = ReminderName::alarm) {
     return {began + in_ms, std::move(stream), static_cast<std::uint8_t>(name)};
   }
-  // In the store; and told to the actor, as its host does, once it runs.
+  // In the store; and told to the actor, as the journal actor does, once it runs.
   void set(const ReminderKey& key, bool is_set = true) {
     const Append append{0,
                         epoch,
@@ -61,7 +61,7 @@ struct RemindersSpec : Bench {
                         {}};
     const auto appended = journal->write(std::span{&append, 1}).front();
     REQUIRE(appended.has_value());
-    if (actor) caf::anon_send(actor, RemindersChanged{{{key, is_set}}, appended->first_offset});
+    if (actor) caf::anon_send(actor, RemindersChanged{{{key, is_set}}});
   }
   void clear(const ReminderKey& key) { set(key, false); }
 
@@ -145,53 +145,6 @@ TEST_CASE("given a read that finds it before anybody tells, then it fires only a
   CHECK(spec.fired.empty());
   spec.pass(3 * tick_ms);
   CHECK(spec.times("a") == 1);
-}
-
-// Who pays before the ticket has been told that it is reserved: the order's expiry is cleared
-// before the ticket tells of it. It stayed in memory until the restart, and woke the order for
-// ever.
-TEST_CASE("given one that was cleared before anybody tells that it is set, then it is forgotten") {
-  RemindersSpec spec;
-  spec.start();
-  const auto a = spec.key("a", 0), b = spec.key("b", 0);
-  const auto reminders = std::exchange(spec.actor, {});
-  spec.set(a), spec.set(b);
-  spec.actor = reminders;
-  spec.clear(a);
-  spec.turns.run();
-  SUBCASE("at once") {}
-  SUBCASE("or when the readers have time again") { spec.refuses = true; }
-  caf::anon_send(reminders, RemindersChanged{{{a, true}}, 0});
-  caf::anon_send(reminders, RemindersChanged{{{b, true}}, 1});
-  spec.turns.run();
-  spec.refuses = false;
-  spec.pass(2 * tick_ms);
-  CHECK(spec.gauges.reminders_near == 1);
-  const auto fired = spec.times("a");
-  spec.pass(minute_ms);
-  CHECK(spec.times("a") == fired);
-  CHECK(spec.times("b") > 1);
-}
-
-// The simulation's seed 188668: a declined payment sets the order's expiry again.
-TEST_CASE("given such a word that is doubted, when it is set again meanwhile, then it stays") {
-  RemindersSpec spec;
-  spec.start();
-  const auto a = spec.key("a", 0);
-  const auto reminders = std::exchange(spec.actor, {});
-  spec.set(a);
-  spec.actor = reminders;
-  spec.clear(a);
-  spec.turns.run();
-  spec.holds = true;
-  caf::anon_send(reminders, RemindersChanged{{{a, true}}, 0});
-  spec.turns.run();
-  spec.set(a);
-  spec.holds = false;
-  spec.finish_reads();
-  const auto fired = spec.times("a");
-  spec.pass(minute_ms);
-  CHECK(spec.times("a") > fired);
 }
 
 TEST_CASE("given one that was set after the start for a time far ahead, then it fires then") {

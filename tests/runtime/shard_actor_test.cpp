@@ -401,7 +401,10 @@ TEST_CASE("an actor that appends or has a waiting caller is not reused") {
   caf::anon_send(journal.place, Tick{});
   spec.turns.run();
   CHECK(spec.totals == Totals(9, 7));
-  spec.wake(11, 30);
+  spec.wake(11, 10);
+  CHECK(spec.gauges.active_aggregates == 10);  // the next burst needs them
+  spec.turns.pass(1'000);
+  spec.wake(21, 30);
   CHECK(spec.gauges.active_aggregates <= 3);  // the burst is over
 }
 

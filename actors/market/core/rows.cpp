@@ -69,19 +69,24 @@ std::string reference_prefix(const std::string& reference) {
   return ByteWriter{}.text(reference).take();
 }
 
+// The first is the payment's ID.
 std::vector<std::string> references_of(const Order::Payment& payment) {
   // No webhook is about a plain sandbox charge, or a sale at the box office.
   if (payment.counter() || payment.basket() || payment.terms == PaymentTerms{} ||
       payment.terms == PaymentTerms{PaymentMode::sandbox})
     return {};
-  std::vector<std::string> references{payment.id.hex()};
+  std::vector<std::string> references;
+  references.reserve(3);
+  references.push_back(payment.id.hex());
   if (!payment.intent.id.empty()) references.push_back(payment.intent.id);
   if (payment.has_charge()) references.push_back(payment.detail);
   return references;
 }
 
 std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
+  constexpr std::size_t rows_of_paid_order = 8;
   std::vector<ViewRow> rows;
+  rows.reserve(rows_of_paid_order);
   const auto add_buyer = [&](View view, const UserId& buyer) {
     ByteWriter by_buyer;
     by_buyer.text(buyer.text);
@@ -100,9 +105,12 @@ std::vector<ViewRow> rows_of(const OrderId& id, const Order::State& state) {
   } else if (state.guest && state.show && state.show->counting && !state.is_free()) {
     add_buyer(View::orders_by_pool, state.show->counting->visitor);
   }
-  for (const auto& payment : state.payments)
-    for (const auto& reference : references_of(payment))
-      rows.push_back({View::orders_by_reference, reference_prefix(reference) + payment.id.hex()});
+  for (const auto& payment : state.payments) {
+    const auto references = references_of(payment);
+    for (const std::string& reference : references)
+      rows.push_back(
+          {View::orders_by_reference, ByteWriter{}.text(reference).raw(references.front()).take()});
+  }
   add_money_rows(id, state, rows);
   const bool is_paid = state.status == Order::Status::complete;
   if (state.show && is_paid)

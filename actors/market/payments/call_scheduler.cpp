@@ -147,6 +147,8 @@ class CallScheduler {
       return;
     }
     if (lacks_address(call)) return add_address(std::move(call), trace);
+    if (pacer_->ready_at(endpoint) <= now() && gateway_->answers_at_once(call))
+      return call_here(call, trace);
     const bool keeps_place =
         call.payment.status == Order::PaymentStatus::started && !call.payment.is_challenged();
     const Rank rank{keeps_place ? call.payment.at : runtime_->clock.now_ms(), ++sequence_};
@@ -154,6 +156,13 @@ class CallScheduler {
     queue.emplace(
         rank, std::make_shared<Task>(Task{{endpoint, {}, 0, {}, trace}, std::move(call), rank}));
     start_calls();
+  }
+
+  void call_here(const Order::GatewayCall& call, const Trace& trace) {
+    const Tracing tracing{trace};
+    pacer_->note_call(call.endpoint, requests_of(call), now());
+    const GatewayReply reply = checked_call(*gateway_, call, *gauges_, runtime_->log);
+    tell_order(call, std::get_if<GatewayReport>(&reply));
   }
 
   // The gateway keeps it, so that anyone whose account a restore has lost can still be mailed.

@@ -1,5 +1,5 @@
 // The payment gateway as the orders see it. Two implementations: the sandbox (embedded default)
-// and Stripe. Calls block, so they are made by the gateway's worker pool only.
+// and Stripe. Calls that block are made by the gateway's worker pool.
 #pragma once
 
 #include <cstdint>
@@ -89,6 +89,9 @@ class PaymentGateway {
   //                     or an empty IntentReport if it was not found
   // Any thread; blocks until answered or timed out.
   [[nodiscard]] virtual GatewayReply perform(const Order::GatewayCall& call) = 0;
+
+  // Whether perform() returns without waiting for anything, so that the call needs no worker.
+  [[nodiscard]] virtual bool answers_at_once(const Order::GatewayCall&) const { return false; }
 
   // Null if this gateway has none.
   [[nodiscard]] virtual GatewayAdmin* admin() { return nullptr; }

@@ -155,6 +155,12 @@ class SandboxGateway final : public PaymentGateway, public SandboxControls {
     }
   }
 
+  bool answers_at_once(const Order::GatewayCall& request) const override {
+    if (request.endpoint != GatewayEndpoint::confirm_intent) return true;
+    const auto card = sandbox_card(request.payment.token);
+    return card != "tok_slow" && card != "tok_hang" && card != "tok_unknown";
+  }
+
   void answer_challenge(const PaymentId& payment, bool passed) override {
     challenges_.add(payment, passed);
   }

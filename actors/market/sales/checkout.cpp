@@ -288,10 +288,7 @@ static Task<PaymentResult> pay_within_limits(Invocation call, PaymentAttempt wan
   Market& market = call.market;
   // A second turn follows only if the key names an earlier payment.
   for (;; key.reset()) {
-    const auto allowed = co_await attempt(
-        market.declines.begin_attempt(wanted.payment, call.user(), wanted.address, market.now()));
-    if (!allowed && !is(allowed.error(), Rejection::too_many_declines))
-      co_return std::unexpected{allowed.error()};
+    const auto allowed = market.declines.begin_attempt(wanted.payment, call.user(), wanted.address);
     PaymentRequest request{wanted.order, wanted.payment,
                            wanted.token, wanted.terms,
                            key,          /*must_be_known=*/!allowed,
@@ -301,8 +298,7 @@ static Task<PaymentResult> pay_within_limits(Invocation call, PaymentAttempt wan
       market.declines.end_attempt(wanted.payment, call.user(),
                                   paid.transform([](const PaymentReply& reply) {
                                     return reply.order.value_or(Seen<Order>{});
-                                  }),
-                                  market.now());
+                                  }));
     if (!paid && !allowed && is(paid.error(), Rejection::too_many_declines))
       co_return std::unexpected{allowed.error()};
     if (!paid) co_return std::unexpected{paid.error()};

@@ -37,6 +37,7 @@ void DeclineGuard::Window::trim(TimeMs expired_at, std::size_t size_max) {
 
 std::multiset<TimeMs> DeclineGuard::Window::times_of(const std::string& key) const {
   std::multiset<TimeMs> times;
+  if (times_.empty()) return times;
   for (auto each = times_.lower_bound({key, PaymentId{}});
        each != times_.end() && each->first.first == key; ++each)
     times.insert(each->second);
@@ -44,6 +45,7 @@ std::multiset<TimeMs> DeclineGuard::Window::times_of(const std::string& key) con
 }
 
 void DeclineGuard::Window::remove(const std::string& key, const PaymentId& payment) {
+  if (times_.empty()) return;
   const auto entry = times_.extract(Entry{key, payment});
   if (!entry) return;
   by_time_.erase(std::find_if(by_time_.lower_bound(entry.mapped()), by_time_.end(),
@@ -58,20 +60,32 @@ DurationMs DeclineGuard::Tally::wait_ms(const std::string& key, std::size_t max,
   if (times.size() >= max)
     return *std::prev(times.end(), static_cast<std::ptrdiff_t>(max)) - expired_at;
   const std::size_t counted = times.size() + challenged.times_of(key).size();
-  return counted > 0 && counted + in_flight.times_of(key).size() >= max ? open_attempt_wait_ms : 0;
+  if (counted == 0) return 0;
+  const auto open = in_flight.find(key);
+  return counted + (open == in_flight.end() ? 0 : open->second) >= max ? open_attempt_wait_ms : 0;
 }
 
 void DeclineGuard::Tally::end(const std::string& key, const PaymentId& payment, Outcome outcome,
                               TimeMs now) {
-  in_flight.remove(key, payment);
   if (outcome == Outcome::challenged) challenged.add(key, payment, now);
   if (outcome == Outcome::settled) challenged.remove(key, payment);
 }
 
 void DeclineGuard::trim(TimeMs now) {
   for (Tally* tally : {&buyers_, &addresses_})
-    for (Window* window : {&tally->declined, &tally->challenged, &tally->in_flight})
+    for (Window* window : {&tally->declined, &tally->challenged})
       window->trim(now - limits_.window_ms, limits_.remembered_max);
+}
+
+void DeclineGuard::land(Attempt& attempt) {
+  if (!std::exchange(attempt.is_in_flight, false)) return;
+  --in_flight_;
+  const auto count_out = [](Tally& tally, const std::string& key) {
+    const auto count = tally.in_flight.find(key);
+    if (--count->second == 0) tally.in_flight.erase(count);
+  };
+  count_out(buyers_, attempt.buyer);
+  count_out(addresses_, attempt.address);
 }
 
 std::optional<int> DeclineGuard::begin_attempt(const PaymentId& payment, const UserId& buyer,
@@ -83,10 +97,11 @@ std::optional<int> DeclineGuard::begin_attempt(const PaymentId& payment, const U
                addresses_.wait_ms(address, limits_.per_address_max, expired_at));
   if (longest_ms > 0) return static_cast<int>((longest_ms + 999) / 1'000);
 
-  if (open_.size() >= limits_.remembered_max) open_.erase(open_.begin());
-  if (open_.emplace(payment, Attempt{buyer.text, address}).second) {
-    buyers_.in_flight.add(buyer.text, payment, now);
-    addresses_.in_flight.add(address, payment, now);
+  if (open_.size() >= limits_.remembered_max) land(open_.extract(open_.begin()).mapped());
+  if (open_.try_emplace(payment, buyer.text, address).second) {
+    ++in_flight_;
+    ++buyers_.in_flight[buyer.text];
+    ++addresses_.in_flight[address];
   }
   return std::nullopt;
 }
@@ -94,6 +109,7 @@ std::optional<int> DeclineGuard::begin_attempt(const PaymentId& payment, const U
 void DeclineGuard::end_attempt(const PaymentId& payment, Outcome outcome, TimeMs now) {
   const auto attempt = open_.find(payment);
   if (attempt == open_.end()) return;
+  land(attempt->second);
   buyers_.end(attempt->second.buyer, payment, outcome, now);
   addresses_.end(attempt->second.address, payment, outcome, now);
   if (outcome == Outcome::settled) open_.erase(attempt);
@@ -108,6 +124,7 @@ void DeclineGuard::count(const PaymentId& payment, const UserId& buyer, std::str
   trim(at);
   const auto attempt = open_.extract(payment);
   if (!attempt) return;
+  land(attempt.mapped());
   const std::string& address = attempt.mapped().address;
   buyers_.end(buyer.text, payment, Outcome::settled, at);
   addresses_.end(address, payment, Outcome::settled, at);

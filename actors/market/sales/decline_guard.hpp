@@ -10,6 +10,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <unordered_map>
 #include <utility>
 
 #include "actors/market/domain/ids.hpp"
@@ -27,7 +28,7 @@ struct DeclineLimits {
 
 [[nodiscard]] bool is_decline_news(std::string_view news);
 
-// The state of the actor in decline_limit.hpp.
+// The state of decline_limit.hpp.
 class DeclineGuard {
  public:
   using Tell = std::function<void(const std::string& news)>;  // may be empty
@@ -41,6 +42,8 @@ class DeclineGuard {
   void end_attempt(const PaymentId& payment, Outcome outcome, TimeMs now);
   // The payment is paid or declined. For a decline, call count() first.
   void settle(const PaymentId& payment);
+  // Whether an attempt has ended without being settled.
+  [[nodiscard]] bool awaits_outcomes() const { return open_.size() > in_flight_; }
 
   // Counts a payment once, and only if `code` blames the card.
   void count(const PaymentId& payment, const UserId& buyer, std::string_view code, TimeMs at);
@@ -63,7 +66,8 @@ class DeclineGuard {
 
   // One of the two limits.
   struct Tally {
-    Window declined, challenged, in_flight;
+    Window declined, challenged;
+    std::unordered_map<std::string, std::size_t> in_flight;  // never 0
 
     [[nodiscard]] DurationMs wait_ms(const std::string& key, std::size_t max,
                                      TimeMs expired_at) const;
@@ -71,14 +75,17 @@ class DeclineGuard {
   };
   struct Attempt {
     std::string buyer, address;
+    bool is_in_flight = true;
   };
 
   void trim(TimeMs now);
+  void land(Attempt& attempt);
 
   const DeclineLimits limits_;
   const Tell tell_;
   Tally buyers_, addresses_;
   std::map<PaymentId, Attempt> open_;
+  std::size_t in_flight_ = 0;  // of open_
 };
 
 }  // namespace usher

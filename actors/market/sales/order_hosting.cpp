@@ -427,8 +427,14 @@ std::vector<ViewRow> Hosted<Order>::rows(const OrderId& id, const Order::State& 
 void Hosted<Order>::perform(const Outbox& outbox, const OrderId& id, const Order::Effect& effect) {
   if (const auto* tell = std::get_if<Order::TellTicket>(&effect))
     return outbox.tell<Ticket>(tell->ticket, ticket_command(id, *tell));
-  if (const auto* tell = std::get_if<Order::TellSeats>(&effect))
+  if (const auto* tell = std::get_if<Order::TellSeats>(&effect)) {
+    // A payer sends the same before it is answered (CafOrders::with_ticket), or else the reminder.
+    const auto is_sale = [](const Order::TellTicket& seat) {
+      return seat.sold && !seat.relist && !seat.voids;
+    };
+    if (outbox.ends_a_wait() && std::ranges::all_of(tell->tickets, is_sale)) return;
     return outbox.tell_here<Allocator>({tell->show}, Allocator::Settle{id, *tell});
+  }
   if (const auto* due = std::get_if<Order::AskClearing>(&effect))
     return outbox.tell_here<Allocator>({due->clearer}, Allocator::Clear{id});
   if (const auto* check = std::get_if<Order::CheckHolder>(&effect))

@@ -36,7 +36,7 @@ struct Conclude {
   LiveReservations::Outcome outcome = LiveReservations::Outcome::unknown;
 };
 struct Ended {
-  OrderId order;
+  std::vector<OrderId> orders;
 };
 // Reads the buyer's counted orders linearizably, and stops counting those that have ended.
 struct Recount {
@@ -126,14 +126,16 @@ class Counter {
                    HoldCount::in(queries_.runtime().shards.shard_of(claim.order.slot()), 0, 0)});
     live_.conclude(claim.buyer, claim.order, claim.outcome);
   }
-  void on(const Ended& ended) { live_.ended(ended.order); }
+  void on(const Ended& ended) {
+    for (const OrderId& order : ended.orders) live_.ended(order);
+  }
 
   void on(Recount& recount) {
     find_ended_orders(queries_, recount.buyer, live_.taken_by(recount.buyer),
                       [to = caf::actor{self_}, done = std::move(recount.done)](
                           const Answered<std::vector<OrderId>>& ended) {
                         if (!ended) return done(std::unexpected(ended.error()));
-                        for (const OrderId& order : *ended) post(to, Ended{order});
+                        post(to, Ended{*ended});
                         done(std::monostate{});
                       });
   }
@@ -298,7 +300,7 @@ void BuyerLimit::answer(const std::string& question, TimeMs deadline, Callback<T
   auto asked = decode_question(question);
   if (!asked) return done(failed_with(Failure::unavailable));
   if (const auto* over = std::get_if<OrderEnded>(&*asked)) {
-    buyer_limit::post(actor_, buyer_limit::Ended{over->order});
+    buyer_limit::post(actor_, buyer_limit::Ended{{over->order}});
     return done(Told{});
   }
   auto& wanted = std::get<ReserveFor>(*asked);
@@ -380,29 +382,29 @@ Callback<Seen<Order>> BuyerLimit::noting_the_end(OrderId id, Callback<Seen<Order
     };
   return [counter = actor_, id, done = std::move(done)](Answered<Seen<Order>> answer) {
     if (answer && answer->state->has_ended() && !answer->state->show)
-      buyer_limit::post(counter, buyer_limit::Ended{id});
+      buyer_limit::post(counter, buyer_limit::Ended{{id}});
     done(std::move(answer));
   };
 }
 
 void BuyerLimit::see(const std::vector<FeedRecord>& records) {
   if (!limits_reservations_) return;
+  buyer_limit::Ended ended;
   for (const auto& [seq, record] : records) {
     const auto type = static_cast<RecordType>(record.type);
     if (type == RecordType::order_cancelled || type == RecordType::order_paid) {
-      if (const auto order = key_of<Order>(record.stream))
-        buyer_limit::post(actor_, buyer_limit::Ended{*order});
+      if (const auto order = key_of<Order>(record.stream)) ended.orders.push_back(*order);
     } else if (type == RecordType::ticket_released || type == RecordType::ticket_sold) {
       // Until its ticket has heard of the end, the repeat of a reservation is taken for a live one.
       const auto event = decode_event<Ticket>(record.type, record.schema, record.payload);
-      if (!event) continue;
-      if (const auto* released = std::get_if<Ticket::Released>(&*event);
-          released && !released->listing.show)
-        buyer_limit::post(actor_, buyer_limit::Ended{released->order});
-      else if (const auto* sold = std::get_if<Ticket::Sold>(&*event); sold && !sold->listing.show)
-        buyer_limit::post(actor_, buyer_limit::Ended{sold->order});
+      if (!event || Ticket::listing_in(*event).show) continue;
+      if (const auto* released = std::get_if<Ticket::Released>(&*event))
+        ended.orders.push_back(released->order);
+      if (const auto* sold = std::get_if<Ticket::Sold>(&*event))
+        ended.orders.push_back(sold->order);
     }
   }
+  if (!ended.orders.empty()) buyer_limit::post(actor_, std::move(ended));
 }
 
 }  // namespace usher

@@ -131,7 +131,7 @@ struct Node::Impl {
         allocation(queries, parts.live_per_buyer_max, options.rules.unpaid_places_max),
         rooms(queries.door(), std::move(parts.waiting_rooms)),
         orders(market, queries, readers, reservations, options, {parts.gateway, gauges, scheduler}),
-        declines(system, node.runtime(), gauges, parts.declines,
+        declines(parts.clock, gauges, parts.declines,
                  [this](const std::string& news) { tell_others(news); }),
         keys(queries, std::move(parts.data_keys)),
         ledger(queries, totals, parts.gateway),
@@ -158,7 +158,6 @@ struct Node::Impl {
     std::vector<caf::actor> all{scheduler,        passwords,
                                 password_workers, reservations.actor(),
                                 tail.actor(),     mail_limits.actor()};
-    if (declines.actor()) all.push_back(declines.actor());
     return readers.actors_after(std::move(all));
   }
 

@@ -109,7 +109,10 @@ class AdditionsWriter {
  private:
   template <class T, std::uint16_t Since, UntilUpgrade Until>
   void write(ByteWriter& out, const AddedField<T, Since, Until>& field) const {
-    if (field && Since <= version_) put(out.text(bytes_of(*field)), *field);
+    if (!field || Since > version_) return;
+    ByteWriter nested;
+    if constexpr (has_added_fields<T>) write(nested, *field);
+    put(out.text(nested.view()), *field);
   }
   template <class T>
   void write(ByteWriter& out, const std::optional<T>& value) const {
@@ -117,7 +120,10 @@ class AdditionsWriter {
   }
   template <class... Ts>
   void write(ByteWriter& out, const std::variant<Ts...>& value) const {
-    std::visit([&](const auto& each) { out.raw(bytes_of(each)); }, value);
+    const auto write_one = [&]<class T>(const T& each) {
+      if constexpr (has_added_fields<T>) write(out, each);
+    };
+    std::visit(write_one, value);
   }
   template <class T>
   void write(ByteWriter& out, const std::vector<T>& values) const {
@@ -133,8 +139,9 @@ class AdditionsWriter {
     if constexpr (has_added_fields<T>) {
       if constexpr (requires { value.has_value(); })
         if (!value.has_value()) return;
-      if (const std::string bytes = bytes_of(value); !bytes.empty())
-        out.varint(position).text(bytes);
+      ByteWriter entry;
+      write(entry, value);
+      if (entry.size() > 0) out.varint(position).text(entry.view());
     }
   }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <cstring>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,10 +13,9 @@ namespace usher {
 
 template <std::size_t Size>
 std::string stream_name(char kind, const std::array<std::uint8_t, Size>& bytes) {
-  std::string name(1 + Size, kind);
-  std::transform(bytes.begin(), bytes.end(), name.begin() + 1,
-                 [](std::uint8_t byte) { return static_cast<char>(byte); });
-  return name;
+  std::array<char, 1 + Size> name{kind};
+  std::memcpy(name.data() + 1, bytes.data(), Size);
+  return {name.data(), name.size()};
 }
 
 // The bytes behind `kind`; nullopt for another kind or length.

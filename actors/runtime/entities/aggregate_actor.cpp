@@ -259,6 +259,7 @@ class GenericHost {
       ask = waiting_.erase(ask);
     }
     expire_watchers(at);
+    if (alarm_at_ == at) set_next_alarm();
     leave_if_idle();
   }
 
@@ -283,8 +284,8 @@ class GenericHost {
         });
         continue;
       }
-      Append append = to_append(*batch_);
-      self_->request(runtime().journal_actor, caf::infinite, AppendRequest{std::move(append)})
+      AppendRequest request{to_append(*batch_), place_.reminders};
+      self_->request(runtime().journal_actor, caf::infinite, std::move(request))
           .then([this](const AppendAnswer& answered) { on_appended(answered.outcome); },
                 [this](const caf::error&) {
                   on_appended(std::unexpected(StorageError::unavailable));
@@ -326,7 +327,6 @@ class GenericHost {
       for (auto& each : append.streams) each.state.reset();
     append.reminders = std::move(derived.reminders);
     append.rows = std::move(derived.rows);
-    batch.reminders = append.reminders;
     return append;
   }
 
@@ -335,10 +335,9 @@ class GenericHost {
     const auto appended = std::exchange(batch_, nullptr);
     if (!outcome) return on_refused(*appended, outcome.error());
     try {
-      take_in(*appended, outcome->first_offset);
+      take_in(*appended);
     } catch (...) {
-      // It is durable. Who has not heard of it must not hear that it was not executed, and the
-      // reminder actor may have missed what it should keep: only a restart is sure to mend that.
+      // It is durable, so nobody may hear that it was not executed.
       for (auto& decision : appended->decisions) refuse_if_open(decision, Failure::unknown);
       runtime().gauges.actor_failed.store(true);
       throw;
@@ -346,15 +345,13 @@ class GenericHost {
     append_waiting();
   }
 
-  void take_in(Batch& batch, Offset at) {
+  void take_in(Batch& batch) {
     // Without events nothing has changed by it; but one that did not exist may have been born
     // since.
     if (batch.has_events) {
       version_ = batch.after.version;
       state_ = batch.after.state;
     }
-    if (!batch.reminders.empty())
-      self_->send(place_.reminders, RemindersChanged{std::move(batch.reminders), at});
     publish(batch);
     for (const RequestPtr& get : batch.gets) answer(get);
     notify_watchers();
@@ -364,7 +361,11 @@ class GenericHost {
   // whoever was answered that an order is off, and reserves its ticket, is behind the release.
   void publish(Batch& batch) {
     // What is set off twice is set off by who leads now: a reminder tells it.
-    if (!deposed_) batch.perform(Outbox{self_, runtime()});
+    const bool ends_a_wait =
+        batch.has_events && std::ranges::any_of(watchers_, [&](const RequestPtr& watcher) {
+          return !watcher->keeps_waiting(batch.after);
+        });
+    if (!deposed_) batch.perform(Outbox{self_, runtime(), ends_a_wait});
     for (auto& decision : batch.decisions) {
       if (decision.answered) continue;
       if (decision.outcome && decision.ask->keeps_waiting(*decision.outcome))
@@ -402,10 +403,23 @@ class GenericHost {
   // ---- watchers
 
   void watch(RequestPtr watcher) {
-    const DurationMs wait = std::max<DurationMs>(watcher->deadline() - now(), 0);
-    self_->delayed_send(self_, std::chrono::milliseconds(wait + 1),
-                        Notice{Overdue{watcher->deadline() + 1}});
+    const TimeMs late_at = watcher->deadline() + 1;
+    if (!alarm_at_ || late_at < *alarm_at_) set_alarm(late_at, now());
     watchers_.push_back(std::move(watcher));
+  }
+
+  // Most waits end early, so they share one alarm, also across the aggregates of a reused actor.
+  void set_alarm(TimeMs at, TimeMs from) {
+    alarm_at_ = at;
+    self_->delayed_send(self_, std::chrono::milliseconds(std::max<DurationMs>(at - from, 1)),
+                        Notice{Overdue{at}});
+  }
+
+  // The clock may have been set back since the alarm that has just rung was set.
+  void set_next_alarm() {
+    const TimeMs rung_at = std::exchange(alarm_at_, std::nullopt).value();
+    const auto first = std::ranges::min_element(watchers_, {}, &AnyRequest::deadline);
+    if (first != watchers_.end()) set_alarm((*first)->deadline() + 1, std::max(now(), rung_at));
   }
 
   // One that waited for the predecessor.
@@ -415,7 +429,7 @@ class GenericHost {
   }
 
   void notify_watchers() {
-    if (version_ == 0) return;
+    if (version_ == 0 || watchers_.empty()) return;
     take_watchers([this](const RequestPtr& watcher) { return !watcher->keeps_waiting(seen()); },
                   [this](RequestPtr& watcher) { watcher->answer(seen()); });
   }
@@ -427,6 +441,7 @@ class GenericHost {
 
   template <class Which, class Then>
   void take_watchers(Which which, Then then) {
+    if (std::ranges::none_of(watchers_, which)) return;
     auto taken = std::stable_partition(watchers_.begin(), watchers_.end(),
                                        [&](const RequestPtr& watcher) { return !which(watcher); });
     std::vector<RequestPtr> out{std::make_move_iterator(taken),
@@ -489,8 +504,9 @@ class GenericHost {
   std::list<RequestPtr> waiting_;  // while it is empty a list holds no memory; a deque does
   std::unique_ptr<Batch> batch_;   // in flight
   std::vector<RequestPtr> watchers_;
-  std::size_t solo_ = 0;        // so many commands are appended alone
-  std::uint64_t received_ = 0;  // asks and gets
+  std::optional<TimeMs> alarm_at_;  // no watcher is late before it
+  std::size_t solo_ = 0;            // so many commands are appended alone
+  std::uint64_t received_ = 0;      // asks and gets
   bool recovered_ = false;
   bool is_damaged_ = false;  // and that was said
   bool leaving_ = false;

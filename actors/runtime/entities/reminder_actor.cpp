@@ -7,7 +7,6 @@
 #include <set>
 #include <utility>
 
-#include "actors/runtime/entities/recent_clears.hpp"
 #include "actors/runtime/failures.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/steady_time.hpp"
@@ -118,56 +117,17 @@ class Reminders {
   // ---- what is near
 
   void change(const RemindersChanged& changed) {
-    // Hosts hear of their commits side by side: what one of them says late, another may have
-    // cleared since. The store knows.
-    const bool is_late = changed.at < newest_;
-    newest_ = std::max(newest_, changed.at);
     for (const auto& change : changed.changes) {
-      // Its stamp may be of just before the clock was set.
-      if (change.set && rule_of(change.key).repeats_an_effect)
-        latest_ = std::max(latest_, change.key.due);
-      if (change.set)
-        add(change.key, first_attempt(change.key));
-      else
+      if (!change.set) {
         clear(change.key);
-      looked_at_.erase(change.key);  // there is a newer word
-      if (!change.set) clears_.add(change.key, changed.at);
-      if (is_late && near_.contains(change.key) &&
-          clears_.may_be_cleared_after(change.key, changed.at))
-        doubtful_.insert(change.key);
+        continue;
+      }
+      // Its stamp may be of just before the clock was set.
+      if (rule_of(change.key).repeats_an_effect) latest_ = std::max(latest_, change.key.due);
+      add(change.key, first_attempt(change.key));
     }
     fire_due();
-    look_at_doubtful();
     read_on();
-  }
-
-  void look_at_doubtful() {
-    if (doubtful_.empty() || is_looking_) return;
-    is_looking_ = true;
-    looked_at_ = std::exchange(doubtful_, {});
-    Job job{[&journal = runtime_->journal, shard = shard_, keys = looked_at_] {
-      std::vector<ReminderKey> stored;
-      for (const auto& key : keys) {
-        auto before = key;
-        --before.name;
-        const auto found = journal.read_reminders(shard, before, key.due, 1);
-        if (!found || (!found->empty() && found->front() == key)) stored.push_back(key);
-      }
-      return caf::make_message(RemindersRead{std::move(stored)});
-    }};
-    self_->request(runtime_->duty, caf::infinite, std::move(job))
-        .then(
-            [this](const RemindersRead& read) {
-              is_looking_ = false;
-              for (const auto& key : *read.reminders) looked_at_.erase(key);
-              for (const auto& key : std::exchange(looked_at_, {})) clear(key);
-              look_at_doubtful();
-            },
-            [this](const caf::error&) {  // the next tick tries again
-              is_looking_ = false;
-              doubtful_.merge(looked_at_);
-              looked_at_.clear();
-            });
   }
 
   // Of a reminder that has just been set: the aggregate itself has set off what it repeats.
@@ -279,7 +239,6 @@ class Reminders {
     awaits_batch_ = false;
     follow_the_clock();
     read_ahead();
-    look_at_doubtful();
     fire_due();
     count_overdue();
     show_the_oldest();
@@ -377,12 +336,6 @@ class Reminders {
   bool has_more_ = false;     // the last page was full
   TimeMs reading_until_ = 0;  // while reading: what is set up to here is kept, the read may miss it
   std::set<ReminderKey> cleared_while_reading_;
-  Offset newest_ = 0;  // of the commits that it was told of
-  RecentClears clears_;
-  // Of near_, set by a word that came late: whether the store has them is to be looked up, or is
-  // being looked up.
-  std::set<ReminderKey> doubtful_, looked_at_;
-  bool is_looking_ = false;
   bool awaits_batch_ = false;
   std::uint64_t batches_ = 0;
 };

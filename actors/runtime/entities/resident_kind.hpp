@@ -14,7 +14,7 @@ namespace usher {
 template <class A>
 class AggregateHost {};
 
-// Where an aggregate lives. `shard_actor` hears of its end; `reminders` of its reminders.
+// Where an aggregate lives. `shard_actor` hears of its end; `reminders` is for AppendRequest.
 struct HostPlace {
   const Runtime* runtime;
   AnyAggregate::Key key;
@@ -61,7 +61,6 @@ struct CommandBatch {
   std::vector<Pending> decisions;
   AnySeen after;
   bool has_events = false;
-  std::vector<ReminderChange> reminders;
   bool gave_birth = false;
   std::vector<RequestPtr> gets;  // that the journal would have answered with it already
 };

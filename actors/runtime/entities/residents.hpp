@@ -220,7 +220,9 @@ class Residents {
     Resident& resident = residents_.insert(std::move(reused)).position->second;
     runtime.gauges.passivations.fetch_add(1, std::memory_order_relaxed);
     runtime.gauges.activations.fetch_add(1, std::memory_order_relaxed);
-    if (order_.size() > idle_max && is_oldest_idle(now)) passivate_oldest();  // after a burst
+    constexpr DurationMs burst_ends_ms = 1'000;
+    if (order_.size() > idle_max && now - oldest().value() >= burst_ends_ms && is_oldest_idle(now))
+      passivate_oldest();
     return resident;
   }
 

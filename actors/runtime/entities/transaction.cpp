@@ -70,7 +70,8 @@ void Transaction::read_all(const Done& done) {
 }
 
 // Parts stay in the order of their commands, so a replay derives the same rows and reminders.
-void Transaction::append(StreamAppend part, Derived derived) {
+void Transaction::append(StreamAppend&& part, Derived&& derived) {
+  if (append_.streams.empty()) append_.streams.reserve(participants_.size());
   append_.streams.push_back(std::move(part));
   move_all(derived.births, append_.streams);
   move_all(derived.reminders, append_.reminders);
@@ -92,15 +93,13 @@ void Transaction::commit(Done done) {
   }
   if (!runtime.options.keep_snapshots)
     for (StreamAppend& part : append_.streams) part.state.reset();
-  auto on_answer = [this, done, reminders = append_.reminders](const AppendAnswer& answer) mutable {
-    if (!answer.outcome) return finish(failure_of_append(answer.outcome.error()), done);
-    if (!reminders.empty())
-      site_.coordinator->send(site_.reminders,
-                              RemindersChanged{std::move(reminders), answer.outcome->first_offset});
-    finish(std::nullopt, done);
+  auto on_answer = [this, done](const AppendAnswer& answer) {
+    finish(answer.outcome ? std::nullopt : std::optional{failure_of_append(answer.outcome.error())},
+           done);
   };
   site_.coordinator
-      ->request(runtime.journal_actor, caf::infinite, AppendRequest{std::exchange(append_, {})})
+      ->request(runtime.journal_actor, caf::infinite,
+                AppendRequest{std::exchange(append_, {}), site_.reminders})
       .then(std::move(on_answer),
             [this, done](const caf::error&) { finish(Failure::unknown, done); });
 }

@@ -70,7 +70,7 @@ class Transaction {
 
     std::shared_ptr<const State> after;
     for (auto& event : events) {
-      event = as_written<A>(std::move(event));
+      keep_as_written<A>(event);
       after = std::make_shared<const State>(A::evolve(after ? after.get() : before, event));
       part.records.push_back(encode(event));
     }
@@ -113,7 +113,7 @@ class Transaction {
 
   void add(std::string stream, Reader reader);
   void read_all(const Done& done);
-  void append(StreamAppend part, Derived derived);
+  void append(StreamAppend&& part, Derived&& derived);
   void finish(std::optional<Failure> failure, const Done& done);
 
   Site site_;

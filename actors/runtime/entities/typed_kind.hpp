@@ -35,7 +35,7 @@ class TypedBatch final : public CommandBatch {
     if (ask.options.if_version && *ask.options.if_version != after.version)
       return std::unexpected(Refusal{rejections::stale_version, after.version, {}});
     for (auto& event : decided->events) {
-      events_.push_back(as_written<A>(std::move(event)));
+      keep_as_written<A>(events_.emplace_back(std::move(event)));
       after = {after.version + 1, next_state<A>(state(), events_.back())};
     }
     if (!decided->effects.empty()) effects_.push_back({std::move(decided->effects), &ask});

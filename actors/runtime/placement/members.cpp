@@ -62,13 +62,15 @@ std::string encode_change(const LogPlace& place, const keys::ShardTail& before,
   batch.put(Family::meta, key_of(place.shard),
             value_of(cluster, static_cast<std::uint8_t>(change.kind), change.replica, change.after,
                      change.map_version));
+  const std::string changes = encode_changes(batch);
   const LoggedEntry entry{.shard = place.shard,
                           .index = place.index,
                           .term = place.term,
                           .next = before.next,
                           .stamp = before.stamp,
-                          .last_hash = before.last_hash};
-  return std::move(encode_entries(batch, {entry}, {batch.puts.size()}).front());
+                          .last_hash = before.last_hash,
+                          .changes = changes};
+  return encode_entry(entry);
 }
 
 std::optional<MemberChange> change_in(const LoggedEntry& entry, ClusterId cluster) {

@@ -6,14 +6,14 @@ namespace usher::detail {
 
 void change_rows(const std::string& stream, std::span<const ViewRow> before,
                  std::span<const ViewRow> after, Derived& out) {
-  const auto change = [&](std::span<const ViewRow> rows, std::span<const ViewRow> others,
-                          const std::optional<std::string>& value) {
-    for (const ViewRow& row : rows)
-      if (std::find(others.begin(), others.end(), row) == others.end())
-        out.rows.push_back({static_cast<std::uint8_t>(row.view), row.key, value});
-  };
-  change(before, after, std::nullopt);
-  change(after, before, stream);
+  if (std::ranges::equal(before, after)) return;
+  if (out.rows.empty()) out.rows.reserve(std::max(before.size(), after.size()));
+  for (const ViewRow& row : before)
+    if (!std::ranges::contains(after, row))
+      out.rows.emplace_back(static_cast<std::uint8_t>(row.view), row.key, std::nullopt);
+  for (const ViewRow& row : after)
+    if (!std::ranges::contains(before, row))
+      out.rows.emplace_back(static_cast<std::uint8_t>(row.view), row.key, stream);
 }
 
 void change_reminders(const std::string& stream, std::span<const Reminder> before,

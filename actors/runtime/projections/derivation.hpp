@@ -27,10 +27,16 @@ void change_reminders(const std::string& stream, std::span<const Reminder> befor
 // What a replay will read of it. While a cluster is upgraded an event is written in an earlier
 // schema, which may lack something: then no state may have that.
 template <class A>
-typename A::Event as_written(typename A::Event event) {
-  if (cluster_version.load(std::memory_order_relaxed) == version_of_one_alone) return event;
+void keep_as_written(typename A::Event& event) {
+  if (cluster_version.load(std::memory_order_relaxed) == version_of_one_alone) return;
   const NewRecord record = encode(event);
-  return decode_event<A>(record.type, record.schema, record.payload).value_or(std::move(event));
+  if (auto written = decode_event<A>(record.type, record.schema, record.payload))
+    event = *std::move(written);
+}
+template <class A>
+typename A::Event as_written(typename A::Event event) {
+  keep_as_written<A>(event);
+  return event;
 }
 
 // The difference that moving from `before` (null: not there yet) to `after` makes.

@@ -10,9 +10,11 @@
 #include <chrono>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <utility>
 #include <vector>
 
+#include "actors/runtime/codec/forms.hpp"
 #include "actors/runtime/failures.hpp"
 #include "actors/runtime/messages.hpp"
 #include "actors/runtime/replication/copy_flow.hpp"
@@ -29,6 +31,9 @@ namespace {
 
 // How often the core hears that time passes.
 constexpr std::chrono::milliseconds core_tick{50};
+
+// Until the cluster has this version, a node can go back to a release that reads no segments.
+constexpr std::uint16_t version_of_segments = 15;
 
 // Who leads at the end hands over first, but does not wait for ever.
 constexpr int hand_over_ticks_max = 20;
@@ -72,10 +77,16 @@ caf::behavior log_writer(caf::event_based_actor* self, const Runtime* runtime) {
   };
 }
 
+// Who hears what has become of an append.
+struct Appender {
+  caf::response_promise response;
+  caf::actor reminders;
+};
+
 // A turn that waits for consensus.
 struct WaitingTurn {
   std::vector<Append> appends;
-  std::vector<caf::response_promise> responses;
+  std::vector<Appender> appenders;
   std::size_t left = 0;       // appends that were not answered
   std::int64_t began_us = 0;  // steady_us()
 };
@@ -110,7 +121,7 @@ void collect(Append& append, const Appended& appended, std::vector<FeedRecord>& 
   for (auto& stream : append.streams) {
     StreamVersion version = stream.expected;
     for (auto& record : stream.records) {
-      FeedRecord fed;
+      FeedRecord& fed = out.emplace_back();
       fed.seq = seq++;
       fed.record.shard = append.shard;
       fed.record.offset = offset++;
@@ -121,7 +132,6 @@ void collect(Append& append, const Appended& appended, std::vector<FeedRecord>& 
       fed.record.schema = record.schema;
       fed.record.time = appended.time;
       fed.record.payload = std::move(record.payload);
-      out.push_back(std::move(fed));
     }
   }
 }
@@ -185,7 +195,7 @@ class JournalActor {
   void append(AppendRequest& request) {
     if (appends_.empty()) appends_came_us_ = steady_us(*self_);
     appends_.push_back(std::move(request.append));
-    responses_.push_back(self_->make_response_promise());
+    appenders_.push_back({self_->make_response_promise(), std::move(request.reminders)});
     runtime_->gauges.append_queue.fetch_add(1, std::memory_order_relaxed);
     if (appends_.size() >= runtime_->options.group_commit_appends_max && !replicator().is_syncing())
       return go_on();
@@ -257,6 +267,8 @@ class JournalActor {
 
   // While a sync runs nothing new is proposed; what comes meanwhile shares the next.
   void go_on() {
+    if (cluster_version.load(std::memory_order_relaxed) >= version_of_segments)
+      runtime_->journal.allow_segments();
     const auto can_commit = [&] {
       return !appends_.empty() && (has_failed() || !(replicator().is_syncing() || is_gathering()));
     };
@@ -297,7 +309,7 @@ class JournalActor {
 
   void commit() {
     auto appends = std::exchange(appends_, {});
-    auto responses = std::exchange(responses_, {});
+    auto appenders = std::exchange(appenders_, {});
     runtime_->gauges.append_queue.fetch_sub(static_cast<std::int64_t>(appends.size()),
                                             std::memory_order_relaxed);
     const auto began = steady_us(*self_);
@@ -308,9 +320,12 @@ class JournalActor {
     if (!has_failed()) ask_replicator([&] { written = replicator().write(appends); });
     if (written.outcomes.size() != appends.size())
       written.outcomes.assign(appends.size(), std::unexpected(StorageError::unavailable));
-    INVARIANT(written.outcomes.size() == appends.size() && responses.size() == appends.size());
+    INVARIANT(written.outcomes.size() == appends.size() && appenders.size() == appends.size());
 
     std::vector<FeedRecord> committed;
+    if (!writer_)
+      committed.reserve(std::ranges::fold_left(appends | std::views::transform(count_records),
+                                               std::size_t{0}, std::plus{}));
     std::size_t waiting = 0;
     for (std::size_t i = 0; i < appends.size(); ++i) {
       const auto& outcome = written.outcomes[i];
@@ -319,11 +334,12 @@ class JournalActor {
         continue;
       }
       if (*outcome) collect(appends[i], **outcome, committed);
-      answer(*runtime_, responses[i], *outcome);
+      if (*outcome) note_reminders(appenders[i].reminders, appends[i]);
+      answer(*runtime_, appenders[i].response, *outcome);
     }
     count_commit(*runtime_, appends.size() - waiting, committed.size(), steady_us(*self_) - began);
     if (waiting > 0)
-      waiting_[written.turn] = {std::move(appends), std::move(responses), waiting, began};
+      waiting_[written.turn] = {std::move(appends), std::move(appenders), waiting, began};
     take(std::move(written.news), std::move(committed));
   }
 
@@ -350,6 +366,8 @@ class JournalActor {
     for (auto& letter : news.letters)  // one that is lost is raft's business
       (void)runtime_->cluster.peers->send(letter.to, FrameKind::raft, std::move(letter.frame));
     for (const auto& resolved : news.resolved) resolve(resolved);
+    for (auto& [to, changed] : reminded_) self_->send(to, std::move(changed));
+    reminded_.clear();
     for (const auto& [ticket, is_fresh] : news.reads) {
       auto reader = readers_.extract(ticket);
       if (!reader.empty()) reader.mapped()(is_fresh);
@@ -394,7 +412,9 @@ class JournalActor {
     const auto found = waiting_.find(resolved.turn);
     if (found == waiting_.end()) return;  // fail() has answered
     WaitingTurn& turn = found->second;
-    answer(*runtime_, turn.responses[resolved.append], resolved.outcome);
+    Appender& appender = turn.appenders[resolved.append];
+    if (resolved.outcome) note_reminders(appender.reminders, turn.appends[resolved.append]);
+    answer(*runtime_, appender.response, resolved.outcome);
     const auto now = steady_us(*self_);
     if (resolved.outcome)
       count_commit(*runtime_, 1, count_records(turn.appends[resolved.append]), now - turn.began_us);
@@ -403,14 +423,22 @@ class JournalActor {
     waiting_.erase(found);
   }
 
+  void note_reminders(const caf::actor& to, Append& committed) {
+    if (!to || committed.reminders.empty()) return;
+    auto found = std::ranges::find(reminded_, to, &Reminded::to);
+    if (found == reminded_.end())
+      return reminded_.push_back({to, {std::move(committed.reminders)}});
+    found->changed.changes.append_range(committed.reminders | std::views::as_rvalue);
+  }
+
   // Nothing more comes of it: whoever waits hears so.
   void fail() {
     runtime_->gauges.journal_failed.store(true);
     for (auto& [ticket, done] : std::exchange(readers_, {})) done(false);
     for (auto& [number, turn] : std::exchange(waiting_, {}))
-      for (auto& response : turn.responses)
-        if (response.pending())
-          answer(*runtime_, response, std::unexpected(StorageError::unavailable));
+      for (Appender& appender : turn.appenders)
+        if (appender.response.pending())
+          answer(*runtime_, appender.response, std::unexpected(StorageError::unavailable));
     if (!appends_.empty()) flush_soon();
     answer_if_handed_over();
   }
@@ -566,7 +594,12 @@ class JournalActor {
   caf::actor publisher_;
   caf::actor writer_;  // null: a node alone syncs here
   std::vector<Append> appends_;
-  std::vector<caf::response_promise> responses_;
+  std::vector<Appender> appenders_;
+  struct Reminded {
+    caf::actor to;
+    RemindersChanged changed;
+  };
+  std::vector<Reminded> reminded_;  // take() sends them, so a shard gets one message for a sync
   bool flush_sent_ = false;
   std::map<Replicator::TurnNumber, WaitingTurn> waiting_;
   Rounds::Ticket tickets_ = 0;

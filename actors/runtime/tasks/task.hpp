@@ -85,10 +85,9 @@ Task<T> from_callback(Begin begin) {
 }
 
 // A task whose answer is known already, for a function that is no coroutine.
-template <class T>
-Task<T> answered(std::type_identity_t<Answered<T>> answer) {
-  return from_callback<T>(
-      [answer = std::move(answer)](const Callback<T>& done) mutable { done(std::move(answer)); });
+template <class T, class E = Refusal>
+Task<T, E> answered(std::type_identity_t<std::expected<T, E>> answer) {
+  return Task<T, E>{task_detail::OwnedStep{new task_detail::ReadyStep<T, E>{std::move(answer)}}};
 }
 
 namespace task_detail {
@@ -99,6 +98,9 @@ class TaskAwaiter : public std::suspend_always {
  public:
   explicit TaskAwaiter(OwnedStep step) : step_(std::move(step)) {}
 
+  [[nodiscard]] bool await_ready() const {
+    return step_->is_ready && (!PassesErrorUp || StepWithResult<T, E>::result_of(*step_));
+  }
   auto await_resume() {
     const OwnedStep ended = std::move(step_);
     auto& result = StepWithResult<T, E>::result_of(*ended);
@@ -142,7 +144,9 @@ class Promise final : public StepWithResult<T, E> {
       auto& answer = StepWithResult<U, F>::result_of(*self.awaited_);
       if (!answer) self.fail(TaskErrors<E>::from(std::move(answer.error())));
     };
-    return TaskAwaiter<U, F, true>{adopt(std::move(task))};
+    TaskAwaiter<U, F, true> awaiter{adopt(std::move(task))};
+    if (awaiter.await_ready()) pass_error_up_ = nullptr;
+    return awaiter;
   }
   template <class U, class F>
   TaskAwaiter<U, F, false> await_transform(Attempted<U, F>&& task) {

@@ -48,6 +48,7 @@ class Step {
 
   Step* parent = nullptr;  // runs when this step has its result
   const bool runs_at_home;
+  bool is_ready = false;  // it has its result, and need not run
 
  protected:
   ~Step() = default;
@@ -103,6 +104,17 @@ class StepWithResult : public Step {
 
  protected:
   ~StepWithResult() = default;
+};
+
+template <class T, class E>
+class ReadyStep final : public StepWithResult<T, E> {
+ public:
+  explicit ReadyStep(std::expected<T, E>&& answer) {
+    this->result.emplace(std::move(answer));
+    this->is_ready = true;
+  }
+  Step* run(const std::shared_ptr<Chain>&) override { return this->parent; }
+  void destroy() override { delete this; }
 };
 
 template <class T>

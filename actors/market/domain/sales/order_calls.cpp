@@ -30,6 +30,24 @@ bool may_have_been_sent(const Order::State& before, const Order::GatewayCall& ca
   return call.payment.books && (is_unasked || (earlier && earlier->find_refund(call.refund)));
 }
 
+void add_new_refund_writes(const Order::State& before, const Order::State& after,
+                           const Order::Payment& payment, std::vector<Order::Effect>& out) {
+  auto calls = refund_writes(after, payment);
+  if (calls.empty()) return;
+  const Order::Payment* earlier = before.find_payment(payment.id);
+  const auto known = earlier ? refund_writes(before, *earlier) : std::vector<Order::GatewayCall>{};
+  for (auto& call : calls) {
+    const bool is_new = std::ranges::none_of(known, [&](const auto& old) {
+      return old.endpoint == call.endpoint && old.refund == call.refund &&
+             old.amount == call.amount;
+    });
+    if (!is_new) continue;
+    if (call.endpoint == GatewayEndpoint::create_refund && may_have_been_sent(before, call))
+      call = gateway_call(GatewayEndpoint::list_refunds, after, call.payment);
+    out.emplace_back(std::move(call));
+  }
+}
+
 // A seller's request suspends its tickets until the reversal is answered, so it does not wait out
 // earlier refusals. The next refusal ends it.
 bool pauses_reversal(const Order::Payment& payment, TimeMs now) {
@@ -46,16 +64,13 @@ bool pauses_reversal(const Order::Payment& payment, TimeMs now) {
 
 void add_new_writes(const Order::State& before, const Order::State& after, TimeMs now,
                     std::vector<Order::Effect>& out) {
-  const auto known = writes_due(before, now);
-  for (auto& call : writes_due(after, now)) {
-    const bool is_new = std::none_of(known.begin(), known.end(), [&](const auto& old) {
-      return old.endpoint == call.endpoint && old.payment.id == call.payment.id &&
-             old.refund == call.refund && old.amount == call.amount;
-    });
-    if (!is_new) continue;
-    if (call.endpoint == GatewayEndpoint::create_refund && may_have_been_sent(before, call))
-      call = gateway_call(GatewayEndpoint::list_refunds, after, call.payment);
-    out.emplace_back(std::move(call));
+  for (const Order::Payment& payment : after.payments) {
+    const Order::Payment* old = before.find_payment(payment.id);
+    const auto endpoint = next_intent_write(payment, now);
+    const bool was_due =
+        old && next_intent_write(*old, now) == endpoint && before.total() == after.total();
+    if (endpoint && !was_due) out.emplace_back(gateway_call(*endpoint, after, payment));
+    add_new_refund_writes(before, after, payment, out);
   }
   for (const Order::Payment& payment : after.payments)
     if (is_retry_due(after, payment, now))

@@ -9,6 +9,9 @@
 
 namespace usher {
 
+// Order::evolve() in place.
+void apply_event(Order::State& order, const Order::Event& event);
+
 // A decision about one payment, built in steps that each see the state after the earlier ones.
 class OrderChange {
  public:
@@ -23,7 +26,7 @@ class OrderChange {
 
   void turn_to(PaymentId payment) { payment_ = payment; }
   void record(Order::Event event) {
-    order_ = Order::evolve(&order_, event);
+    apply_event(order_, event);
     accepted_.events.push_back(std::move(event));
   }
   // For an event that starts with the buyer and the payment.

@@ -246,10 +246,14 @@ void apply_and_post(Order::State& order, Order::Event& event, TimeMs now) {
   std::visit([&](auto& each) { order_events::apply_with_entry(order, each, now); }, event);
 }
 
+void apply_event(Order::State& order, const Order::Event& event) {
+  std::visit([&](const auto& each) { order_events::apply(order, each); }, event);
+  if (const Entry* entry = Order::entry_in(event)) order_events::post(order, *entry);
+}
+
 Order::State Order::evolve(const State* state, const Event& event) {
   State next = state ? *state : State{};
-  std::visit([&](const auto& e) { order_events::apply(next, e); }, event);
-  if (const Entry* entry = entry_in(event)) order_events::post(next, *entry);
+  apply_event(next, event);
   return next;
 }
 
