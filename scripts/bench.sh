@@ -50,7 +50,7 @@ bench() {  # [SCENARIO] [its arguments]
         build_web
         targets=(--target usher usher_paced_clock)
         ;;
-      season | subscribers) targets=(--target usher) ;;
+      routes | season | subscribers) targets=(--target usher) ;;
       archive) targets=(--target usher usher-fill) ;;
     esac
     build release "${targets[@]}"

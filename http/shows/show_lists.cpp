@@ -140,7 +140,9 @@ Reply list_shows(Context& context, const Request& request, bool may_be_partial) 
   search.page.may_be_partial = may_be_partial;
   const Invocation call = context.call_by({});
   DateSource source{std::bind_front(listed_shows, call, search, !from.empty())};
-  if (seller) source.read = std::bind_front(shows_on_offer_by, call, UserId{std::string{*seller}});
+  if (seller)
+    source = {.read = std::bind_front(shows_on_offer_by, call, UserId{std::string{*seller}}),
+              .is_sorted_per_read = true};
   const auto page =
       co_await page_from(read_rows(source, is_grouped, search.page, context.market.now()));
   co_return co_await show_list(context, request, path, scope, page);

@@ -32,6 +32,18 @@ class Audience(OfficeShop):
             self.assertEqual((self.found(text), self.found(text, self.ben)), ([order], []), text)
         self.assertEqual(self.found("nobody"), [])
 
+    def test_a_reference_typed_like_a_name_is_not_searched_in_every_later_show(self):
+        show = self.seller.publish(capacity=300)
+        for _ in range(300):  # a tenth of all references have no digit
+            [ticket] = self.ann.book(show)
+            if (word := ticket["reference"].replace("-", "")).isalpha():
+                break
+        order = [ticket["orderId"]]
+        self.assertEqual([self.found(text) for text in (word, word.lower(), word.capitalize())],
+                         [order, order, []])
+        rows = self.seller.does("POST", "seller/orders/search", text=word.capitalize(), showId=show)
+        self.assertEqual([row["orderId"] for row in rows], order)
+
     def test_a_printed_reference_finds_the_cash_sale_of_a_cancelled_show(self):
         show = self.seller.publish()
         order = self.sell(show)["orderId"]

@@ -36,7 +36,11 @@ const KeyPair& key_pair(const std::array<std::uint8_t, 32>& seed) {
 }
 
 // libsodium asks for this before any other call.
-[[maybe_unused]] const int sodium_state = sodium_init();
+[[maybe_unused]] const bool has_sodium = [] {
+  const bool is_ready = sodium_init() >= 0;
+  INVARIANT(is_ready);
+  return is_ready;
+}();
 
 std::array<std::uint8_t, 32> secret() {
   std::array<std::uint8_t, 32> bytes{};
@@ -121,7 +125,7 @@ bool TicketCode::is_signed_by(const SigningKey& signer) const {
 
 std::string door_reference(const TicketKeys::State& keys, const TicketId& id,
                            const Ticket::State& ticket) {
-  constexpr std::string_view digits = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";  // without 0, 1, I and O
+  constexpr std::string_view digits = door_reference_digits;
   constexpr std::size_t length = 8;
   const auto code = ticket.valid_code();
   if (!code || !keys.signer_of(*code).has_seed()) return {};

@@ -28,6 +28,8 @@ struct TicketCode {
   [[nodiscard]] bool is_signed_by(const SigningKey& signer) const;
 };
 
+// Without 0, 1, I and O.
+inline constexpr std::string_view door_reference_digits = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 // What a guest without a scannable code tells the door, such as "K7Q2-M9XD". It is as private as
 // the code, and changes with it. Empty if the ticket has no valid code, or its key no seed.
 [[nodiscard]] std::string door_reference(const TicketKeys::State& keys, const TicketId& id,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <limits>
 #include <tuple>
 #include <utility>
 
@@ -20,6 +21,8 @@ namespace {
 
 constexpr std::size_t rows_per_page = 2'000;
 constexpr DurationMs running_ms_max = DurationMs{31} * 86'400'000;  // since a show began
+constexpr DurationMs at_the_door_ms = 86'400'000;                   // before it begins
+constexpr TimeMs any_time = std::numeric_limits<TimeMs>::max();
 
 using Ids = std::set<OrderId>;
 // Returns whether to go on.
@@ -75,18 +78,20 @@ Task<Ids> by_ticket(Invocation call, TicketId id) {
 }
 
 // The earliest first. Cancelled ones count, because their buyers come for their money.
-Task<std::vector<ShowId>> shows_not_over(Invocation call, UserId seller) {
+Task<std::vector<ShowId>> shows_not_over(Invocation call, UserId seller, TimeMs starts_until) {
   std::multimap<TimeMs, ShowId> by_start;
   PageRequest wanted{rows_per_page, {}, seller.text};
   do {
     ShowSearch recent;
     recent.from = call.market.now() - running_ms_max;
+    recent.to = starts_until;
     recent.page = wanted;
     auto listing = seller.text.empty() ? call.market.shows.search(recent)
                                        : call.market.shows.shows_of(seller, wanted);
     const auto page = co_await std::move(listing);
     for (const ShowRow& row : page.rows)
-      if (row.state.was_published && call.market.now() < row.state.details.occasion().end())
+      if (row.state.was_published && row.state.details.starts_at <= starts_until &&
+          call.market.now() < row.state.details.occasion().end())
         by_start.emplace(row.state.details.starts_at, row.id);
     wanted.after = page.next;
   } while (wanted.after);
@@ -100,7 +105,17 @@ Task<std::vector<ShowId>> shows_not_over(Invocation call, UserId seller) {
 std::string door_reference_in(std::string text, bool is_unknown) {
   if (is_unknown && text.size() == 9 && text[4] == ' ') text[4] = '-';
   if (is_unknown && text.size() == 8) text.insert(4, 1, '-');
-  return text.size() == 9 && text[4] == '-' ? text : std::string{};
+  if (text.size() != 9 || text[4] != '-') return {};
+  const std::string digits = folded(text.substr(0, 4) + text.substr(5));
+  const bool is_possible =
+      digits.find_first_not_of(folded(std::string{door_reference_digits})) == std::string::npos;
+  return is_possible ? text : std::string{};
+}
+
+bool is_capitalised(std::string_view word) {
+  const auto is_lower = [](char c) { return c >= 'a' && c <= 'z'; };
+  return word.front() >= 'A' && word.front() <= 'Z' &&
+         std::ranges::all_of(word.substr(1), is_lower);
 }
 
 // The end of a ticket's id, which the page shows as "Nº 36A 500 005" or with "Nr.". Otherwise
@@ -122,9 +137,9 @@ std::string printed_reference(const TicketKeys::State& keys, const TicketRow& ro
 }
 
 Task<Ids> by_door_reference(Invocation call, UserId seller, std::string text,
-                            std::optional<ShowId> only, bool& is_truncated) {
+                            std::optional<ShowId> only, TimeMs starts_until, bool& is_truncated) {
   std::vector<ShowId> shows(1, only.value_or(ShowId{}));
-  if (!only) shows = co_await shows_not_over(call, seller);
+  if (!only) shows = co_await shows_not_over(call, seller, starts_until);
   const auto keys =
       co_await call.market.admission.keys().get(/*may_be_cached=*/true, call.deadline());
   Ids ids;
@@ -176,16 +191,18 @@ Task<Ids> by_form_of_text(Invocation call, UserId seller, std::string text,
   if (text.contains('@')) co_return co_await by_account(call, seller, text);
   const std::string serial = serial_in(text);
   if (!serial.empty())
-    co_return co_await by_door_reference(call, seller, serial, show, is_truncated);
+    co_return co_await by_door_reference(call, seller, serial, show, any_time, is_truncated);
   const std::string reference = door_reference_in(text, is_unknown);
   if (show && is_unknown && text.contains(' ') &&
       text.find_first_of("0123456789") != std::string::npos) {
     auto seated = co_await by_seat(call, *show, text);
     if (!seated.empty()) co_return seated;
   }
-  if (!reference.empty())
-    co_return co_await by_door_reference(call, seller, reference, show, is_truncated);
-  co_return Ids{};
+  if (reference.empty()) co_return Ids{};
+  // A name is not worth a look at every ticket of the season. But a phone at the door may have
+  // capitalised a reference.
+  const TimeMs starts_until = is_capitalised(text) ? call.market.now() + at_the_door_ms : any_time;
+  co_return co_await by_door_reference(call, seller, reference, show, starts_until, is_truncated);
 }
 
 }  // namespace

@@ -82,7 +82,7 @@ Task<Page<ProgrammeRow>> programme_of(DateSource source, PageRequest page, TimeM
   programmes::Groups groups{cursor.substr(0, mark), page.limit, now};
   page.after = beginning.empty() ? std::nullopt : std::optional{beginning};
   page.limit = ListReaders::ordinary_rows_max;
-  for (std::size_t read = 0; read < grouped_shows_max; read += page.limit) {
+  for (std::size_t read = 0; read < grouped_shows_max;) {
     auto dates = co_await source.read(page);
     for (ShowRow& row : dates.rows) {
       std::string position = programmes::position_of(row, source.is_newest_first);
@@ -91,6 +91,8 @@ Task<Page<ProgrammeRow>> programme_of(DateSource source, PageRequest page, TimeM
     if (groups.has_more()) co_return std::move(groups).finish(beginning);
     page.after = dates.next;
     if (!page.after) break;
+    read += page.limit;
+    if (source.is_sorted_per_read) page.limit = grouped_shows_max - read;
   }
   co_return std::move(groups).finish(page.after);
 }

@@ -17,7 +17,8 @@ struct ProgrammeRow {
 
 struct DateSource {
   std::function<Task<Page<ShowRow>>(PageRequest)> read;
-  bool is_newest_first = false;  // otherwise by start
+  bool is_newest_first = false;     // otherwise by start
+  bool is_sorted_per_read = false;  // each read looks at all of its shows, however few it gives
 };
 
 // Each page reads the source from its beginning, to know which productions it has listed before.

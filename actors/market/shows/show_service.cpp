@@ -142,6 +142,15 @@ struct Search {
   }
 };
 
+constexpr std::size_t page_bytes_max = 4 << 20;
+
+std::size_t estimated_bytes(const Show::State& show) {
+  constexpr std::size_t category_bytes = 256;
+  return (show.origin ? 2 : 1) *
+         (show.details.description.size() + show.categories.size() * category_bytes +
+          show.seat_marks().size() * sizeof(MarkedSeats));
+}
+
 struct OfSeller {
   static constexpr QueryId id = QueryNumber::shows_of_seller;
   using Item = ShowRow;
@@ -153,15 +162,11 @@ struct OfSeller {
   }
   Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
     const auto rows = rows_in(View::shows_by_seller, owner_prefix(seller), Direction::descending);
-    constexpr std::size_t page_bytes_max = 4 << 20, category_bytes = 256;
     std::size_t bytes = 0;
     return read_view_page<Show, Item>(
         node.journal(), rows, page, scan, [&] { return bytes >= page_bytes_max; },
         [&](const ShowRow& row) {
-          bytes +=
-              (row.state.origin ? 2 : 1) *
-              (row.state.details.description.size() + row.state.categories.size() * category_bytes +
-               row.state.seat_marks().size() * sizeof(MarkedSeats));
+          bytes += estimated_bytes(row.state);
           return true;
         });
   }
@@ -206,15 +211,19 @@ struct Dates {
   [[nodiscard]] Answered<Page<Item>> read(const ListReaders& node, const ShardScan& scan) const {
     const std::string after = from_hex(page.after.value_or("")).value_or("");
     std::map<std::string, ShowRow> earliest;
-    bool has_more = false;
+    std::size_t bytes = 0;
+    std::optional<std::string> left_out;  // the earliest key that did not fit
     const auto take = [&](const Row&, RowState<Show>&& found) {
       std::string key = search::show_row_key(found.key, found.state.details.starts_at);
-      if (key <= after || !accepts(found.state)) return;
+      if (key <= after || (left_out && key > *left_out) || !accepts(found.state)) return;
       found.state.details.description.clear();
+      bytes += estimated_bytes(found.state);
       earliest.emplace(std::move(key), ShowRow{found.key, found.version, std::move(found.state)});
-      if (earliest.size() <= page.limit) return;
-      earliest.erase(std::prev(earliest.end()));
-      has_more = true;
+      while (earliest.size() > page.limit || (bytes > page_bytes_max && earliest.size() > 1)) {
+        auto latest = earliest.extract(std::prev(earliest.end()));
+        bytes -= estimated_bytes(latest.mapped().state);
+        left_out = std::move(latest.key());
+      }
     };
     const auto rows = rows_in(View::shows_by_seller, owner_prefix(filter.seller));
     if (!read_page_of<Show>(node.journal(), rows, [] { return false; }, take, scan))
@@ -224,7 +233,7 @@ struct Dates {
       dates.rows.push_back(std::move(row));
       scan.add_entry(key);
     }
-    if (has_more) dates.next = to_hex(earliest.rbegin()->first);
+    if (left_out) dates.next = to_hex(earliest.rbegin()->first);
     return dates;
   }
 };
