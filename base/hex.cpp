@@ -9,11 +9,7 @@ namespace usher {
 
 std::string to_hex(std::string_view bytes) {
   std::string out(2 * bytes.size(), '0');
-  char* next = out.data();
-  for (const char byte : bytes) {
-    *next++ = hex_digits[static_cast<std::uint8_t>(byte) >> 4];
-    *next++ = hex_digits[static_cast<std::uint8_t>(byte) & 15];
-  }
+  write_hex(out.data(), {reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()});
   return out;
 }
 

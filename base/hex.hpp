@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -15,6 +16,15 @@ inline constexpr std::string_view hex_digits_upper = "0123456789ABCDEF";
 inline void append_hex(std::string& out, std::uint8_t byte, std::string_view digits = hex_digits) {
   out += digits[byte >> 4];
   out += digits[byte & 15];
+}
+
+// Lower case, two digits a byte. Returns the end of what it has written.
+inline char* write_hex(char* to, std::span<const std::uint8_t> bytes) {
+  for (const std::uint8_t byte : bytes) {
+    *to++ = hex_digits[byte >> 4];
+    *to++ = hex_digits[byte & 15];
+  }
+  return to;
 }
 
 // What the digit stands for, upper or lower case; -1: it is none.

@@ -2,17 +2,20 @@
 // It appends to a string, because a list of a thousand rows builds no tree of values.
 #pragma once
 
+#include <algorithm>
 #include <charconv>
 #include <cmath>
 #include <concepts>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <type_traits>
 #include <utility>
 
 #include "base/hex.hpp"
+#include "base/ids.hpp"
 
 namespace usher {
 
@@ -27,11 +30,8 @@ class JsonWriter {
   JsonWriter& end_array() { return close(']'); }
 
   // Our own names: none holds anything to escape.
-  JsonWriter& key(std::string_view name) {
-    separate();
-    out_ += '"';
-    out_ += name;
-    out_ += "\":";
+  [[gnu::noinline]] JsonWriter& key(std::string_view name) {
+    quote(extend(name.size() + 3), name)[0] = ':';
     needs_comma_ = false;
     return *this;
   }
@@ -44,17 +44,19 @@ class JsonWriter {
   }
 
   // UTF-8; only what JSON demands is escaped.
-  JsonWriter& text(std::string_view text) {
-    separate();
-    out_ += '"';
+  [[gnu::noinline]] JsonWriter& text(std::string_view text) {
+    if (std::ranges::none_of(text, [](char c) { return needs_escape(c); })) {
+      quote(extend(text.size() + 2), text);
+      return *this;
+    }
+    *extend(1) = '"';
     append_escaped(text);
     out_ += '"';
     return *this;
   }
   // What is JSON already.
-  JsonWriter& raw(std::string_view json) {
-    separate();
-    out_ += json;
+  [[gnu::noinline]] JsonWriter& raw(std::string_view json) {
+    json.copy(extend(json.size()), json.size());
     return *this;
   }
   JsonWriter& null() { return raw("null"); }
@@ -72,6 +74,10 @@ class JsonWriter {
       return value ? this->value(*value) : null();
     }
   }
+  template <class Tag>
+  JsonWriter& value(const Id<Tag>& id) {
+    return hex(id.bytes());
+  }
   template <class V>
   JsonWriter& field(std::string_view name, const V& of_it) {
     return key(name).value(of_it);
@@ -86,9 +92,31 @@ class JsonWriter {
   }
 
  private:
-  JsonWriter& open(char bracket) {
-    separate();
-    out_ += bracket;
+  static bool needs_escape(char c) {
+    return static_cast<unsigned char>(c) < 0x20 || c == '"' || c == '\\';
+  }
+  // Returns the end of what it has written.
+  static char* quote(char* to, std::string_view text) {
+    to[0] = '"';
+    to[text.copy(to + 1, text.size()) + 1] = '"';
+    return to + text.size() + 2;
+  }
+  // Appends a comma if one is due, and then `size` bytes for the caller to fill.
+  [[gnu::always_inline]] char* extend(std::size_t size) {
+    const std::size_t begin = out_.size();
+    const std::size_t commas = std::exchange(needs_comma_, true) ? 1 : 0;
+    out_.resize_and_overwrite(begin + commas + size, [](char*, std::size_t all) { return all; });
+    out_[begin] = commas == 1 ? ',' : '\0';
+    return out_.data() + begin + commas;
+  }
+
+  [[gnu::noinline]] JsonWriter& hex(std::span<const std::uint8_t> bytes) {
+    char* const to = extend(2 * bytes.size() + 2);
+    *to = *write_hex(to + 1, bytes) = '"';
+    return *this;
+  }
+  [[gnu::noinline]] JsonWriter& open(char bracket) {
+    *extend(1) = bracket;
     needs_comma_ = false;
     return *this;
   }
@@ -96,9 +124,6 @@ class JsonWriter {
     out_ += bracket;
     needs_comma_ = true;
     return *this;
-  }
-  void separate() {
-    if (std::exchange(needs_comma_, true)) out_ += ',';
   }
 
   template <class Number>
@@ -114,7 +139,7 @@ class JsonWriter {
     std::size_t plain = 0;  // where what needs no escape began
     for (std::size_t i = 0; i < text.size(); ++i) {
       const auto byte = static_cast<unsigned char>(text[i]);
-      if (byte >= 0x20 && byte != '"' && byte != '\\') continue;
+      if (!needs_escape(text[i])) continue;
       out_.append(text, plain, i - plain);
       plain = i + 1;
       if (byte >= 0x20) {
@@ -135,7 +160,7 @@ class JsonWriter {
 // The JSON of whatever `write(writer)` writes.
 template <class Write>
 [[nodiscard]] std::string json_of(Write write) {
-  constexpr std::size_t usual_bytes = 319;
+  constexpr std::size_t usual_bytes = 1279;
   std::string out;
   out.reserve(usual_bytes);
   JsonWriter writer{out};

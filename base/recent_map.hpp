@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <concepts>
 #include <cstddef>
+#include <mutex>
+#include <unordered_map>
 #include <utility>
 
 namespace usher {
@@ -47,6 +49,23 @@ class RecentMap {
   std::size_t half_max_;
   Map young_;
   Map old_;
+};
+
+// The same for several threads.
+template <class Key, class Value>
+class SharedCache {
+ public:
+  explicit SharedCache(std::size_t size_max) : values_(size_max) {}
+
+  Value find_or_add(const Key& key, const std::invocable auto& make) {
+    const std::lock_guard lock{mutex_};
+    const Value* found = values_.find(key);
+    return found ? *found : values_.add(key, make());
+  }
+
+ private:
+  std::mutex mutex_;  // guards `values_`
+  RecentMap<std::unordered_map<Key, Value>> values_;
 };
 
 }  // namespace usher

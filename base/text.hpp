@@ -16,8 +16,12 @@ namespace usher {
 }
 
 // Without what stands of `blanks` around it.
-[[nodiscard]] constexpr std::string_view trimmed(std::string_view text,
-                                                 std::string_view blanks = " \t") {
+[[nodiscard]] constexpr std::string_view trimmed(std::string_view text) {
+  while (text.starts_with(' ') || text.starts_with('\t')) text.remove_prefix(1);
+  while (text.ends_with(' ') || text.ends_with('\t')) text.remove_suffix(1);
+  return text;
+}
+[[nodiscard]] constexpr std::string_view trimmed(std::string_view text, std::string_view blanks) {
   const auto begin = text.find_first_not_of(blanks);
   if (begin == std::string_view::npos) return {};
   return text.substr(begin, text.find_last_not_of(blanks) + 1 - begin);

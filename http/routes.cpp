@@ -1,8 +1,10 @@
 #include "http/routes.hpp"
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <format>
+#include <span>
 #include <stdexcept>
 #include <utility>
 
@@ -41,13 +43,20 @@ RouteServices with_registry(RouteServices services) {
 
 bool is_read(const Request& request) { return request.method == "GET" || request.method == "HEAD"; }
 
-void add_common_headers(const Request& request, Response& response, const char* caching) {
-  mark_as_data(response);
-  response.header("Referrer-Policy", "no-referrer");
-  if (!response.headers.find("Cross-Origin-Resource-Policy"))
-    response.header("Cross-Origin-Resource-Policy", "same-origin");
-  if (request.secure) response.header("Strict-Transport-Security", "max-age=31536000");
-  if (!response.headers.find("Cache-Control")) response.header("Cache-Control", caching);
+constexpr std::array<Headers::Constant, 6> common_headers(std::string_view caching) {
+  return {{no_sniffing,
+           policy_for_data,
+           {"Referrer-Policy", "no-referrer"},
+           {"Cross-Origin-Resource-Policy", "same-origin"},
+           {"Cache-Control", caching},
+           {"Strict-Transport-Security", "max-age=31536000"}}};
+}
+
+void add_common_headers(const Request& request, Response& response, bool may_be_stored) {
+  static constexpr auto revalidated = common_headers("no-cache"),
+                        never = common_headers("no-store");
+  const std::span all{may_be_stored ? revalidated : never};
+  response.headers.defaults = all.first(request.secure ? all.size() : all.size() - 1);
 }
 
 void name_history(History history, Response& response) {
@@ -57,7 +66,7 @@ void name_history(History history, Response& response) {
 
 // What is alike for all answers: security, caching, validators.
 void finish(const Request& request, History history, Response& response) {
-  add_common_headers(request, response, is_read(request) ? "no-cache" : "no-store");
+  add_common_headers(request, response, is_read(request));
   if (history != 0) name_history(history, response);
   if (!is_read(request) || response.status != 200 || response.stream || is_partial(response))
     return;
@@ -116,6 +125,7 @@ asio::awaitable<Response> served(Context& context, RouteMetrics& metrics, const 
                                  const Request& request) {
   const auto start = std::chrono::steady_clock::now();
   request.shape = entry.body;
+  request.session = nullptr;
   Response response = co_await serve(run_if_allowed(context, entry, request));
   // A node that has not got its data yet does not know of which history it is.
   if (const auto why = response.status == 410 ? context.not_ready_because() : std::nullopt)
@@ -290,7 +300,7 @@ bool is_upload(const Context& context, std::string_view method, std::string_view
 }
 
 void finish_refusal(const Context& context, const Request& request, Response& response) {
-  add_common_headers(request, response, "no-store");
+  add_common_headers(request, response, /*may_be_stored=*/false);
   translate_errors(request, response);
   name_origin(context.options.origins, request, response);
 }

@@ -33,6 +33,12 @@ namespace http {
 template <class T = std::monostate>
 using RouteTask = Task<T, Response>;
 
+// A route's task whose result is known already, for a function that is no coroutine.
+template <class T>
+RouteTask<T> known_now(std::type_identity_t<std::expected<T, Response>> result) {
+  return answered<T, Response>(std::move(result));
+}
+
 using Reply = RouteTask<Response>;
 using ReplyHandler = std::function<Reply(const Request&)>;
 

@@ -112,7 +112,7 @@ std::expected<void, Response> require_recent_sign_in(const Context& context, con
 }
 
 bool has_session_of(const Context& context, const Request& request, const Account::State& account) {
-  const auto session = context.claimed_session(request);
+  const auto& session = context.claimed_session(request);
   return session && session->user == account.user && session->version >= account.session_version;
 }
 

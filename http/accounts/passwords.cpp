@@ -129,7 +129,7 @@ Reply sign_in_again(Context& context, const Request& request, const Body& body, 
 }
 
 Reply replay_change(Context& context, const Request& request, const Body& body) {
-  const auto session = context.claimed_session(request);
+  const auto& session = context.claimed_session(request);
   if (!session) co_return not_authorized();
   co_return co_await sign_in_again(context, request, body, session->user);
 }

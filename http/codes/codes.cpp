@@ -145,7 +145,7 @@ Reply put_code(Context& context, const Request&, const Body& body, const Voucher
 Reply try_code(Context& context, const Request& request, const Body& body, const ShowId& id) {
   const auto text = co_await typed_code_form.read(body);
   std::optional<UserId> user;
-  if (const auto session = context.claimed_session(request)) user = session->user;
+  if (const auto& session = context.claimed_session(request)) user = session->user;
   const auto found = co_await typed_code(context, request, user, id, text);
   co_await found.check(context.market.now());
   const auto covered = found.voucher->terms.covered_in(*found.show);

@@ -51,6 +51,10 @@ struct Session {
   }
 };
 
+struct ClaimedSession {
+  std::optional<Session> session;
+};
+
 // What a token with a good signature says.
 struct Claims {
   Session session;

@@ -12,6 +12,7 @@
 #include <string_view>
 
 #include "actors/market/market.hpp"
+#include "base/recent_map.hpp"
 #include "http/core/allowances.hpp"
 #include "http/core/auth.hpp"
 #include "http/core/conditional.hpp"
@@ -49,14 +50,18 @@ struct Context {
   RouteMetrics* refused_metrics = nullptr;  // counted by whoever sees what the front refuses
   Allowances allowances{options};
   const std::shared_ptr<SignInGuard> sign_in_guard;  // password workers outlive their request
-  const std::shared_ptr<SessionVersions> session_versions;  // so do event streams
+  const std::shared_ptr<SessionVersions> session_versions;       // so do event streams
+  mutable SharedCache<std::string, UserId> network_pools{4096};  // by client_key()
   PaymentCounters payment_counters;
   Router uploads;                            // the paths of Routes::upload(), without handlers
   std::map<std::string, KnownInput> inputs;  // of each route, by its method and pattern
 
   // By its signature alone: http/core/sessions.hpp asks whether it has ended.
-  [[nodiscard]] std::optional<Session> claimed_session(const Request& request) const {
-    return session_of(options.auth, request, market.now(), &tokens_);
+  [[nodiscard]] const std::optional<Session>& claimed_session(const Request& request) const {
+    if (!request.session)
+      request.session = std::make_shared<const ClaimedSession>(
+          session_of(options.auth, request, market.now(), &tokens_));
+    return request.session->session;
   }
   [[nodiscard]] Invocation call_by(Principal caller) const {
     return {market, std::move(caller), options.ask_deadline_ms};

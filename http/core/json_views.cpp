@@ -58,7 +58,7 @@ std::string_view name_of(Order::Reason reason) {
 struct WriteOrderEvent {
   JsonWriter& json;
   void with_payment(std::string_view event, const PaymentId& payment) const {
-    json.field("event", event).field("paymentId", payment.hex());
+    json.field("event", event).field("paymentId", payment);
   }
   void operator()(const Order::Placed&) const { json.field("event", "placed"); }
   void operator()(const Order::PaymentStarted& e) const {
@@ -67,7 +67,7 @@ struct WriteOrderEvent {
   void operator()(const Order::PaymentDeclined& e) const {
     json.field("event", "payment_declined").field("reason", e.reason);
     if (!e.code.empty()) json.field("code", e.code);
-    json.field("paymentId", e.payment.hex());
+    json.field("paymentId", e.payment);
   }
   void operator()(const Order::Paid& e) const { with_payment("paid", e.payment); }
   void operator()(const Order::Cancelled& e) const {
@@ -81,7 +81,7 @@ struct WriteOrderEvent {
   }
   void operator()(const Order::OperatorSettled& e) const {
     json.field("event", "settled_by_operator").field("verdict", http::name_of(e.verdict));
-    json.field("paymentId", e.payment.hex());
+    json.field("paymentId", e.payment);
   }
   void operator()(const Order::IntentChanged& e) const {
     with_payment("intent_changed", e.payment);
@@ -151,10 +151,10 @@ void write_shown(JsonWriter& json, const OrderShown& order, const Currency& curr
   json.field("title", order.ticket.title);
   json.key("price").raw(to_decimal(order.ticket.price, currency));
   json.field("version", outside(order.ticket.version));
-  json.field("id", order.ticket.id.hex());
+  json.field("id", order.ticket.id);
   json.end_object();
   json.field("version", outside(order.version));
-  json.field("id", order.id.hex());
+  json.field("id", order.id);
 }
 
 }  // namespace
@@ -191,8 +191,8 @@ static void write_listing(JsonWriter& json, const TicketId& id, Version version,
   json.key("price").raw(to_decimal(ticket.listing.price, currency));
   json.field("userId", ticket.listing.owner.text);
   json.field("version", outside(version));
-  if (ticket.hold) json.field("orderId", ticket.hold->order.hex());
-  json.field("id", id.hex());
+  if (ticket.hold) json.field("orderId", ticket.hold->order);
+  json.field("id", id);
 }
 
 void write_ticket(JsonWriter& json, const TicketId& id, Version version,

@@ -43,7 +43,7 @@ std::string keyed_hash(const Context& context, std::string_view text) {
 std::string caller_name(const Context& context, const Request& request) {
   if (is_operator(context.options.auth, request)) return "operator" + request.verified_as;
   const std::string token{bearer_token(request).value_or("")};
-  if (const auto session = context.claimed_session(request); session && !is_api_key(token))
+  if (const auto& session = context.claimed_session(request); session && !is_api_key(token))
     return "user " + session->user.text;
   return "token " + token;
 }

@@ -10,7 +10,7 @@
 namespace usher::http {
 namespace {
 
-Reply reply_with(Response response) { co_return response; }
+Reply reply_with(Response response) { return known_now<Response>(std::move(response)); }
 
 }  // namespace
 

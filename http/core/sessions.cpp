@@ -26,8 +26,9 @@ DurationMs lag_ms_max(const SessionVersions& versions) {
   return std::min(lag_ms, versions.age_ms_max() / 2);
 }
 
-// 0 for an id that never had an account.
-Task<std::uint64_t> look_up_version(Invocation call, Session session, DurationMs lag_ms) {
+// 0 for an id that never had an account. The awaiting task owns the arguments.
+Task<std::uint64_t> look_up_version(const Invocation& call, const Session& session,
+                                    DurationMs lag_ms) {
   std::uint64_t version = 0;
   for (const auto& name : accounts_of(session)) {
     const auto account =
@@ -48,7 +49,7 @@ Task<std::optional<Session>> looked_up_session(Invocation call,
                                                std::shared_ptr<SessionVersions> versions,
                                                Session session, TimeMs began) {
   const DurationMs lag_ms = lag_ms_max(*versions);
-  const auto version = co_await look_up_version(std::move(call), session, lag_ms);
+  const auto version = co_await look_up_version(call, session, lag_ms);
   versions->learn(session.user, version, began - lag_ms);
   if (session.version < version) co_return std::nullopt;
   co_return std::move(session);
@@ -151,24 +152,33 @@ std::vector<AccountKey> accounts_of(const Session& session) {
   return keys_of(session.user, names);
 }
 
-Task<std::optional<Session>> current_session(Context& context, const Request& request) {
-  auto session = context.claimed_session(request);
+std::optional<bool> is_signed_in(const Context& context, const Request& request) {
+  const auto& session = context.claimed_session(request);
   SessionVersions& versions = *context.session_versions;
-  if (session && versions.is_on()) {
-    const TimeMs began = context.steady_now();
-    const auto version = versions.find(session->user, began);
-    if (!version && !versions.has_ended(session->user, session->version))
-      return looked_up_session(context.call_by({}), context.session_versions, *std::move(session),
-                               began);
-    if (!version || session->version < *version) session.reset();
-  }
-  return answered<std::optional<Session>>(std::move(session));
+  if (!session || !versions.is_on()) return session.has_value();
+  if (const auto version = versions.find(session->user, context.steady_now()))
+    return session->version >= *version;
+  return versions.has_ended(session->user, session->version) ? std::optional{false} : std::nullopt;
+}
+
+Task<std::optional<Session>> current_session(Context& context, const Request& request) {
+  const auto& session = context.claimed_session(request);
+  if (const auto is_current = is_signed_in(context, request))
+    return answered<std::optional<Session>>(*is_current ? session : std::nullopt);
+  return looked_up_session(context.call_by({}), context.session_versions, session.value(),
+                           context.steady_now());
+}
+
+static RouteTask<Session> session_or_refusal(Task<std::optional<Session>> finding) {
+  auto session = co_await std::move(finding);
+  if (!session) co_return std::unexpected{not_authorized()};
+  co_return *std::move(session);
 }
 
 RouteTask<Session> signed_in(Context& context, const Request& request) {
-  auto session = co_await current_session(context, request);
-  if (!session) co_return std::unexpected{not_authorized()};
-  co_return *std::move(session);
+  if (is_signed_in(context, request).value_or(false))
+    return known_now<Session>(context.claimed_session(request).value());
+  return session_or_refusal(current_session(context, request));
 }
 
 RouteTask<Session> user_or_guest(Context& context, const Request& request) {

@@ -11,6 +11,8 @@ namespace usher::http {
 // The keys that the session's account may have, in the order in which to try them.
 [[nodiscard]] std::vector<AccountKey> accounts_of(const Session& session);
 
+// nullopt: only a look-up of the account can tell.
+[[nodiscard]] std::optional<bool> is_signed_in(const Context& context, const Request& request);
 // nullopt: nobody. A failure: nobody knows, as the account can't be asked.
 Task<std::optional<Session>> current_session(Context& context, const Request& request);
 

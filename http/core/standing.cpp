@@ -92,25 +92,48 @@ RouteTask<std::string> own_key(Context& context, const Request& request) {
 }  // namespace standings
 
 UserId network_pool(const Context& context, const Request& request) {
-  return standings::pool_of(context, "network-", "network " + client_key(request.client),
-                            standings::network_hash_bytes);
+  const std::string network = client_key(request.client);
+  return context.network_pools.find_or_add(network, [&] {
+    return standings::pool_of(context, "network-", "network " + network,
+                              standings::network_hash_bytes);
+  });
 }
 
-RouteTask<CallerStanding> standing_of(Context& context, const Request& request, UserId caller) {
-  using namespace standings;
-  if (!context.market.rules.limits_holds()) co_return CallerStanding{};
+namespace standings {
+namespace {
+
+// `session` has a confirmed address, or is null.
+CallerStanding standing_with(const Context& context, const Request& request, UserId caller,
+                             const Session* session) {
   if (is_visitor(caller))
     caller = pool_of(context, std::string{visitor_prefix}, caller.text, visitor_hash_bytes);
-  const auto found = co_await attempt(current_session(context, request));
-  const std::optional<Session> session = found.value_or(std::nullopt);
+  if (!session)
+    return {CallerStanding::Kind::unproved, network_pool(context, request), std::move(caller)};
+  return {CallerStanding::Kind::proved,
+          pool_of(context, "mailbox-", mailbox_key(session->email.value()), mailbox_hash_bytes),
+          std::move(caller)};
+}
+
+RouteTask<CallerStanding> looked_up_standing(Context& context, const Request& request,
+                                             UserId caller) {
+  auto found = co_await attempt(current_session(context, request));
+  const std::optional<Session> session = std::move(found).value_or(std::nullopt);
   bool is_proved = false;
   if (session && session->email) is_proved = co_await is_confirmed(context.call_by({}), *session);
-  if (!is_proved)
-    co_return CallerStanding{CallerStanding::Kind::unproved, network_pool(context, request),
-                             caller};
-  co_return CallerStanding{
-      CallerStanding::Kind::proved,
-      pool_of(context, "mailbox-", mailbox_key(*session->email), mailbox_hash_bytes), caller};
+  co_return standing_with(context, request, std::move(caller), is_proved ? &*session : nullptr);
+}
+
+}  // namespace
+}  // namespace standings
+
+RouteTask<CallerStanding> standing_of(Context& context, const Request& request, UserId caller) {
+  const ShopRules& rules = context.market.rules;
+  if (!rules.limits_holds()) return known_now<CallerStanding>({});
+  const auto& session = context.claimed_session(request);
+  if (session && session->email && (session->is_confirmed || rules.can_prove))
+    return standings::looked_up_standing(context, request, std::move(caller));
+  return known_now<CallerStanding>(
+      standings::standing_with(context, request, std::move(caller), nullptr));
 }
 
 std::vector<std::uint64_t> ties_of(const Context& context, const Request& request,
@@ -129,20 +152,25 @@ std::vector<std::uint64_t> ties_of(const Context& context, const Request& reques
   return ties;
 }
 
+static RouteTask<std::string> charge_own_key(Context& context, const Request& request,
+                                             RateLimiter& limiter, TimeMs now, int network_wait_s) {
+  const auto own = co_await attempt(standings::own_key(context, request));
+  std::string key = own.value_or("");
+  const auto wait_s = key.empty() ? network_wait_s : limiter.refuse(key, now);
+  if (wait_s) co_return std::unexpected{too_many_requests(*wait_s)};
+  co_return key;
+}
+
 RouteTask<std::string> charge_caller(Context& context, const Request& request, Allowance allowance,
                                      TimeMs now) {
   RateLimiter& limiter = context.allowances[allowance];
-  const auto session = context.claimed_session(request);
+  const auto& session = context.claimed_session(request);
   const bool has_mailbox = session && session->is_confirmed && session->email;
   std::string key = has_mailbox ? standings::mailbox_key(*session->email) : request.client;
-  auto wait_s = limiter.refuse(key, now);
-  if (wait_s && !has_mailbox) {
-    const auto own = co_await attempt(standings::own_key(context, request));
-    key = own.value_or("");
-    if (!key.empty()) wait_s = limiter.refuse(key, now);
-  }
-  if (wait_s) co_return std::unexpected{too_many_requests(*wait_s)};
-  co_return key;
+  const auto wait_s = limiter.refuse(key, now);
+  if (!wait_s) return known_now<std::string>(std::move(key));
+  if (has_mailbox) return known_now<std::string>(std::unexpected{too_many_requests(*wait_s)});
+  return charge_own_key(context, request, limiter, now, *wait_s);
 }
 
 RouteTask<> charge_unapproved(Context& context, const Request& request, UserId seller,

@@ -42,6 +42,7 @@ constexpr bool is_visible(char c) { return c > 0x20 && c < 0x7f; }
 
 constexpr bool equal_without_case(std::string_view a, std::string_view b) {
   if (a.size() != b.size()) return false;
+  if (a == b) return true;
   for (std::size_t i = 0; i < a.size(); ++i)
     if (lower_ascii(a[i]) != lower_ascii(b[i])) return false;
   return true;

@@ -28,7 +28,10 @@ using WideJson = nlohmann::basic_json<std::map, std::vector, std::string, bool, 
 // nlohmann::json_sax; false stops the parser.
 class DocumentReader {
  public:
-  DocumentReader(const FieldShape& shape, const BodyRules& rules) : shape_(shape), rules_(rules) {}
+  DocumentReader(const FieldShape& shape, const BodyRules& rules) : shape_(shape), rules_(rules) {
+    constexpr std::size_t usual_depth = 4;
+    open_.reserve(usual_depth);
+  }
 
   bool null() {
     return value([] { return JsonTree{}; });
@@ -204,6 +207,7 @@ bool is_plain(const Request& request) {
 // Replaces the white space between tokens by spaces. After an error, the parser formats every
 // control character since the last string or number for its message, which is slow.
 std::string with_plain_spaces(std::string json) {
+  if (!json.contains('\n') && !json.contains('\r') && !json.contains('\t')) return json;
   bool in_string = false;
   for (std::size_t at = 0; at < json.size(); ++at) {
     char& c = json[at];

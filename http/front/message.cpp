@@ -20,6 +20,8 @@ std::optional<std::string_view> first(const Pairs& pairs, std::string_view name)
 std::optional<std::string_view> Headers::find(std::string_view name) const {
   for (const auto& [key, value] : entries)
     if (equal_without_case(key, name)) return value;
+  for (const auto& [key, value] : defaults)
+    if (equal_without_case(key, name)) return value;
   return std::nullopt;
 }
 
@@ -36,7 +38,7 @@ std::optional<std::string> Headers::joined(std::string_view name) const {
 }
 
 void Headers::add(std::string name, std::string value) {
-  constexpr std::size_t usual_count = 10;
+  constexpr std::size_t usual_count = 7;
   if (entries.empty()) entries.reserve(usual_count);
   entries.emplace_back(std::move(name), std::move(value));
 }

@@ -5,6 +5,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,15 +17,19 @@ namespace usher::http {
 
 // Names are compared without case; a repeated name stays repeated.
 struct Headers {
+  using Constant = std::pair<std::string_view, std::string_view>;
+
   std::vector<std::pair<std::string, std::string>> entries;
+  std::span<const Constant> defaults = {};  // static; each counts unless an entry has its name
   [[nodiscard]] std::optional<std::string_view> find(std::string_view name) const;  // the first
   // All of them as one list, which is what a repeated header means (RFC 9110, section 5.3).
   [[nodiscard]] std::optional<std::string> joined(std::string_view name) const;
   void add(std::string name, std::string value);
 };
 
-struct FieldShape;    // json_body.hpp
-struct JsonDocument;  // likewise
+struct FieldShape;      // json_body.hpp
+struct JsonDocument;    // likewise
+struct ClaimedSession;  // the application's
 
 struct Request {
   std::string method;                                      // as sent: methods are case-sensitive
@@ -32,17 +37,21 @@ struct Request {
   std::string path;                                        // percent-decoded, without the query
   std::vector<std::pair<std::string, std::string>> query;  // decoded, in order
   Headers headers;
-  std::string body;     // complete; chunked coding removed
-  std::string client;   // the client's address (behind trusted proxies: X-Forwarded-For's)
-  std::string id;       // request id: X-Request-Id when it is well-formed, else drawn
-  bool secure = false;  // TLS here or at a trusted proxy
+  mutable std::string body;  // complete; chunked coding removed
+  std::string client;        // the client's address (behind trusted proxies: X-Forwarded-For's)
+  std::string id;            // request id: X-Request-Id when it is well-formed, else drawn
+  bool secure = false;       // TLS here or at a trusted proxy
   std::vector<std::pair<std::string, std::string>> path_params;  // set by the router
   std::string forwarded_host = {};  // a trusted proxy's X-Forwarded-Host, unchecked; or empty
   std::string_view pattern = {};    // of its route; set by the router, which owns the text
   // These are set by the application.
-  mutable const FieldShape* shape = nullptr;              // of the body that its route takes
-  mutable std::shared_ptr<const JsonDocument> json = {};  // the body, once it is parsed
-  mutable std::string verified_as = {};                   // a caller that it has checked
+  mutable const FieldShape* shape = nullptr;                   // of the body that its route takes
+  mutable std::shared_ptr<const JsonDocument> json = {};       // the body, once it is parsed
+  mutable std::string verified_as = {};                        // a caller that it has checked
+  mutable std::shared_ptr<const ClaimedSession> session = {};  // once it is verified
+
+  // For a worker that may outlive the request, because a copy would double an upload's memory.
+  [[nodiscard]] std::string take_body() const { return std::exchange(body, {}); }
 
   [[nodiscard]] std::string_view path_param(std::string_view name) const;
   [[nodiscard]] std::optional<std::string_view> query_param(std::string_view name) const;

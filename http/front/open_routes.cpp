@@ -1,5 +1,6 @@
 #include "http/front/open_routes.hpp"
 
+#include <array>
 #include <exception>
 #include <memory>
 #include <string>
@@ -53,9 +54,8 @@ asio::awaitable<Response> preflight(std::shared_ptr<const std::string> methods) 
 }  // namespace
 
 void mark_as_data(Response& response) {
-  response.header("X-Content-Type-Options", "nosniff");
-  if (!response.headers.find("Content-Security-Policy"))
-    response.header("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
+  static constexpr std::array marks{no_sniffing, policy_for_data};
+  response.headers.defaults = marks;
 }
 
 void open_refusal(const Request&, Response& response) {

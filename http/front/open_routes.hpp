@@ -9,6 +9,9 @@
 
 namespace usher::http {
 
+inline constexpr Headers::Constant no_sniffing{"X-Content-Type-Options", "nosniff"};
+inline constexpr Headers::Constant policy_for_data{"Content-Security-Policy",
+                                                   "default-src 'none'; frame-ancestors 'none'"};
 // No page may be made of an answer, framed or guessed.
 void mark_as_data(Response& response);
 

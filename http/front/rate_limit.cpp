@@ -57,6 +57,7 @@ std::size_t RateLimiter::clients() const {
 
 std::string client_key(std::string_view address) {
   constexpr int site_prefix_bytes = 48 / 8;
+  if (!address.contains(':')) return std::string{address};
   asio::error_code error;
   const auto parsed = asio::ip::make_address(std::string{address}, error);
   if (error || !parsed.is_v6() || parsed.to_v6().is_v4_mapped()) return std::string{address};

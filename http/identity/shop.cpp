@@ -96,7 +96,7 @@ Reply change_logo(Context& context, const Request& request) {
     if (const auto plausible = check_picture(request.body); !plausible)
       co_return picture_problem(plausible.error());
     // The worker may outlive the request.
-    const auto upload = std::make_shared<const std::string>(request.body);
+    const auto upload = std::make_shared<const std::string>(request.take_body());
     const std::function<void()> convert = [logo, upload] { *logo = import_logo(*upload); };
     co_await context.market.shows.compute(client_key(request.client), convert);
     if (!*logo) co_return picture_problem(logo->error());

@@ -105,10 +105,12 @@ Reply post_order(Context& context, const Request& request, const Body& body,
   Checkout checkout{std::move(wanted), context.options.order_lifetime_ms, {}};
   if (body["exchange"].is_given() && !body["ticketId"].is_given())
     co_await add_exchange(context, body, session.user, checkout);
-  checkout.once =
-      scoped_to(checkout.wanted.show_id().slot(), key,
-                once_of(key, session.user.text, "POST /api/orders",
-                        order_fingerprint(context, checkout.wanted), context.deadline()));
+  checkout.once.deadline = context.deadline();
+  if (key)
+    checkout.once =
+        scoped_to(checkout.wanted.show_id().slot(), key,
+                  once_of(key, session.user.text, "POST /api/orders",
+                          order_fingerprint(context, checkout.wanted), checkout.once.deadline));
   checkout.wants_whole_order = !body["ticketId"].is_given();  // the answer must have `tickets`
   const auto placed = co_await place_as(context, request, body, session.user, std::move(checkout));
   if (const auto* order = std::get_if<Seen<Order>>(&placed.order))

@@ -30,7 +30,7 @@ Response payment_response(const Order::State& order, const PaymentId& id) {
   const Order::Payment* payment = order.find_payment(id);
   const bool is_challenged = payment && payment->is_challenged();
   auto body = json_of([&](JsonWriter& json) {
-    json.begin_object().field("id", id.hex());
+    json.begin_object().field("id", id);
     if (is_challenged)
       json.field("status", "requires_action").field("clientSecret", payment->intent.client_secret);
     json.end_object();

@@ -27,7 +27,7 @@ const Form<std::optional<ShopFileId>> terms_form{
                         terms = ShopFileId::parse(text.value_or("")).value_or(ShopFileId{});
                     }}}};
 
-RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const Body& body) {
+static RouteTask<std::optional<ShopFileId>> known_terms(Context& context, const Body& body) {
   const auto terms = co_await terms_form.read(body);
   if (!terms) co_return std::nullopt;
   const auto known = co_await attempt(require_terms(context.call_by({}), *terms));
@@ -35,6 +35,11 @@ RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const Body& body
   if (!is(known.error(), Rejection::not_found)) co_return std::unexpected{problem(known.error())};
   co_return std::unexpected{field_error(
       code::invalid_order, phrase("The shop has no such terms. Reload the page"), "termsVersion")};
+}
+
+RouteTask<std::optional<ShopFileId>> terms_in(Context& context, const Body& body) {
+  if (body["termsVersion"].is_given()) return known_terms(context, body);
+  return known_now<std::optional<ShopFileId>>(std::nullopt);
 }
 
 GuestDetails guest_details(const Context& context, const Request& request, const ShowId& show,
@@ -60,7 +65,7 @@ RouteTask<> complete_checkout(Context& context, const Request& request, const Bo
                               const UserId& caller, Checkout& checkout) {
   const ShowId show = checkout.wanted.show_id();
   checkout.queue_token = queue_token(request, show);
-  if (body["termsVersion"].is_given()) checkout.terms = co_await terms_in(context, body);
+  checkout.terms = co_await terms_in(context, body);
   if (!checkout.wanted.code.empty())
     checkout.code = co_await typed_code(context, request, caller, show, checkout.wanted.code);
   checkout.standing = co_await standing_of(context, request, caller);

@@ -72,7 +72,7 @@ const Order::Payment* shown_payment(const Order::State& order) {
 }
 
 void write_attempt(JsonWriter& json, const Order::Payment& payment, const SaleViewer& viewer) {
-  json.begin_object().field("id", payment.id.hex()).field("status", attempt_status(payment));
+  json.begin_object().field("id", payment.id).field("status", attempt_status(payment));
   if (viewer.is_buyer && payment.is_challenged())
     json.field("clientSecret", payment.intent.client_secret);
   if ((viewer.is_buyer || viewer.is_operator) && payment.status == Order::PaymentStatus::declined) {
@@ -95,7 +95,7 @@ void write_disputes(JsonWriter& json, const Order::State& order, const Currency&
 
 void write_item(JsonWriter& json, const Order::State& order, const LineItem& item,
                 const SaleViewer& viewer, const Currency& currency) {
-  json.begin_object().field("ticketId", item.ticket.hex()).field("title", item.title);
+  json.begin_object().field("ticketId", item.ticket).field("title", item.title);
   write_money(json, "price", item.price, currency);
   json.field("status", item_status(order, item.ticket));
   if (viewer.is_seller) write_money(json, "commission", item.commission, currency);
@@ -113,7 +113,7 @@ void write_extras(JsonWriter& json, const Order::State& order, const Currency& c
   if (!order.show || order.show->extras().empty()) return;
   json.key("extras").begin_array();
   for (const OrderedSeat& line : order.show->extras()) {
-    json.begin_object().field("id", line.ticket.hex()).field("name", line.category);
+    json.begin_object().field("id", line.ticket).field("name", line.category);
     write_money(json, "price", line.price, currency);
     if (const auto rate = line.extra.value().tax_rate)
       json.key("taxRate").raw(tax_rate_text(*rate));
@@ -311,7 +311,7 @@ void write_sale(JsonWriter& json, const OrderId& id, const Order::State& order,
   };
   const Order::Payment* payment = shown_payment(order);
   const SaleAmounts amounts = shown_amounts(order);
-  json.begin_object().field("orderId", id.hex()).field("orderNumber", OrderNumber::of(id).text());
+  json.begin_object().field("orderId", id).field("orderNumber", OrderNumber::of(id).text());
   json.field("orderStatus", http::name_of(order.status));
   json.field("createdAt", iso_time(order.placed_at))
       .field("holdUntil", iso_time(order.hold_until()));
@@ -369,7 +369,7 @@ void write_ordered_tickets(JsonWriter& json, const Order::State& order, const Cu
       else
         json.field(name, text);
     };
-    json.begin_object().field("id", seat.ticket.hex());
+    json.begin_object().field("id", seat.ticket);
     label("section", seat.section);
     label("row", seat.row);
     label("seat", seat.number);

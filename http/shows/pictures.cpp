@@ -42,7 +42,7 @@ Reply put_picture(PlanOwner owner, Context& context, const Request& request,
 
   // The worker may outlive the request.
   const auto files = std::make_shared<std::expected<PictureFiles, PictureFault>>();
-  const auto upload = std::make_shared<const std::string>(request.body);
+  const auto upload = std::make_shared<const std::string>(request.take_body());
   const auto convert = [files, upload] { *files = import_picture(*upload); };
   co_await context.market.shows.compute(client_key(request.client), convert);
   if (!*files) co_return picture_problem(files->error());

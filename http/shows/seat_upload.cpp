@@ -60,6 +60,7 @@ struct SeatUpload {
   bool is_columns_only = false;
   std::string charset;
   std::string file;
+  std::size_t file_bytes = 0;  // parse() consumes the file
 
   Phrase error;
   std::vector<Show::SeatGroup> groups;
@@ -151,7 +152,7 @@ Reply store_upload(PlanOwner owner, Context& context, const Request& request, Fo
 
 Reply store_drawing(PlanOwner owner, Context& context, const Request& request, FoundShow show,
                     SeatUpload& upload) {
-  co_await charge_change(context, request, show, owner.is_show, request.body.size() / 8);
+  co_await charge_change(context, request, show, owner.is_show, upload.file_bytes / 8);
   Drawing drawing{std::move(upload.drawn), std::move(upload.groups), std::move(upload.marks)};
   const Invocation call = context.call_by(show.state->seller);
   auto storing = owner.is_show ? redraw_show(call, show.id, show.state, std::move(drawing))
@@ -242,7 +243,8 @@ Reply put_seats(PlanOwner owner, Context& context, const Request& request) {
                    query.aisles,
                    query.unsold,
                    query.is_drawn};
-  upload->file = request.body;
+  upload->file = request.take_body();
+  upload->file_bytes = upload->file.size();
 
   const auto parse = [upload] { upload->parse(); };
   co_await context.market.shows.compute(client_key(request.client), parse);

@@ -94,7 +94,8 @@ Reply put_hall(Context& context, const Request& request, const UserId& seller, c
   auto save = co_await read_hall_query(request, id);
   ImportRules rules{context.options.validation, {}, /*allows_unpriced=*/true};
   rules.is_drawn = true;
-  const auto upload = std::make_shared<HallUpload>(HallUpload{std::move(rules), request.body});
+  const auto upload =
+      std::make_shared<HallUpload>(HallUpload{std::move(rules), request.take_body()});
   const std::function<void()> parse = [upload] { upload->parse(); };
   co_await compute_on_worker(context.market, client_key(request.client), parse);
   if (!upload->error.empty()) co_return error_response(400, code::invalid_seats, upload->error);

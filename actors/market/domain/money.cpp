@@ -2,6 +2,7 @@
 #include "actors/market/domain/money.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <optional>
 
@@ -100,14 +101,16 @@ std::string to_decimal(Money money, const Currency& currency) {
   const auto bits = static_cast<std::uint64_t>(money.minor);
   const std::uint64_t magnitude = negative ? 0 - bits : bits;
 
-  std::string digits = std::to_string(magnitude);
-  const auto decimals = static_cast<std::size_t>(currency.decimals);
-  if (digits.size() <= decimals) digits.insert(0, decimals + 1 - digits.size(), '0');
-  digits.insert(digits.size() - decimals, 1, '.');
-  while (digits.back() == '0') digits.pop_back();
-  if (digits.back() == '.') digits.pop_back();
-  if (negative) digits.insert(0, 1, '-');
-  return digits;
+  std::array<char, 48> text;  // filled from its end
+  char* next = text.end();
+  std::uint64_t rest = magnitude;
+  for (int place = 0; place < static_cast<int>(currency.decimals); ++place, rest /= 10)
+    if (rest % 10 != 0 || next != text.end()) *--next = static_cast<char>('0' + rest % 10);
+  if (next != text.end()) *--next = '.';
+  do *--next = static_cast<char>('0' + rest % 10);
+  while ((rest /= 10) != 0);
+  if (negative) *--next = '-';
+  return {next, text.end()};
 }
 
 }  // namespace usher

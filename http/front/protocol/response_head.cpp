@@ -21,13 +21,13 @@ bool is_of_the_front(std::string_view name) {
 
 // A value with a line end in it would be a second header: it is left out.
 bool is_one_line(std::string_view text) {
-  return std::none_of(text.begin(), text.end(),
-                      [](char c) { return c == '\r' || c == '\n' || c == '\0'; });
+  return !text.contains('\r') && !text.contains('\n') && !text.contains('\0');
 }
 
 void add_line(std::string& out, std::string_view name, std::string_view value) {
   const std::size_t begin = out.size();
-  out.resize(begin + name.size() + value.size() + 4);
+  out.resize_and_overwrite(begin + name.size() + value.size() + 4,
+                           [](char*, std::size_t size) { return size; });
   char* next = out.data() + begin;
   next = std::copy_n(": ", 2, std::copy(name.begin(), name.end(), next));
   std::copy_n("\r\n", 2, std::copy(value.begin(), value.end(), next));
@@ -52,6 +52,12 @@ std::string response_head(const Response& response, const HeadFacts& facts) {
   for (const auto& [name, value] : response.headers.entries) {
     const bool is_name = !name.empty() && all_of(name, token_chars);
     if (is_name && is_one_line(value) && !is_of_the_front(name)) add_line(out, name, value);
+  }
+  for (const auto& [name, value] : response.headers.defaults) {
+    const auto replaces = [name](const auto& entry) {
+      return equal_without_case(entry.first, name);
+    };
+    if (std::ranges::none_of(response.headers.entries, replaces)) add_line(out, name, value);
   }
   out.append("\r\n");
   return out;
