@@ -155,11 +155,11 @@ TEST_CASE_FIXTURE(SegmentsSpec, "a dropped shard loses its segments, and the sto
   journal->allow_segments();
   append(1, "dropped");
   append(2, "kept");
-  REQUIRE(journal->drop_shards({1}).has_value());
+  REQUIRE(journal->drop_shards(ShardSet{1}).has_value());
   REQUIRE(testing::eventually([&] { return !journal->is_purging(1); }));
   CHECK(runs() == std::vector<std::size_t>{3});
   CHECK(format_of(place.store()) == 8);
-  REQUIRE(journal->host_shards({1}).has_value());
+  REQUIRE(journal->host_shards(ShardSet{1}).has_value());
   CHECK(journal->read_shard(1, 0, 9).value().empty());
 }
 

@@ -133,7 +133,7 @@ TEST_CASE("entries of shards' logs that are changed in any bit, cut or continued
   CHECK(read[1].kind == LogKind::empty);
   CHECK(read[1].changes.empty());
   CHECK(read[2].stamp == -1);
-  CHECK(read_logged_entries(encode_redo(batch)).empty());
+  CHECK(read_logged_entries(encode_redo({{{Family::views, "key", "value"}}, newest})).empty());
   check_no_damage_is_read(intact,
                           [](const std::string& bytes) { return decode_redo(bytes).has_value(); });
 }
