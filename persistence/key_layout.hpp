@@ -23,7 +23,8 @@ namespace usher::keys {
 inline constexpr std::uint32_t format_version = 5;
 // Of a store that has dropped a shard, and with it the feed.
 inline constexpr std::uint32_t format_version_partial = 6;
-// A store adds this to either version when it begins to hold segments (rocksdb/segments.hpp).
+// A store adds this to either version when it begins to hold segments
+// (rocksdb/rocksdb_segments.hpp).
 inline constexpr std::uint32_t format_step_for_segments = 2;
 inline constexpr std::uint32_t format_version_newest =
     format_version_partial + format_step_for_segments;

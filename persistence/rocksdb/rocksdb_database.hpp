@@ -17,8 +17,8 @@
 #include "persistence/rocksdb/key_frontier.hpp"
 #include "persistence/rocksdb/rocksdb_pace.hpp"
 #include "persistence/rocksdb/rocksdb_reads.hpp"
+#include "persistence/rocksdb/rocksdb_segments.hpp"
 #include "persistence/rocksdb/rocksdb_store.hpp"
-#include "persistence/rocksdb/segments.hpp"
 #include "persistence/rocksdb/snapshot_cache.hpp"
 #include "persistence/rocksdb/sweeper.hpp"
 

@@ -1,5 +1,5 @@
-// Segments (persistence/rocksdb/segments.hpp) change how records are stored, and nothing that a
-// reader sees.
+// Segments (persistence/rocksdb/rocksdb_segments.hpp) change how records are stored, and nothing
+// that a reader sees.
 #include <rocksdb/db.h>
 
 #include <algorithm>

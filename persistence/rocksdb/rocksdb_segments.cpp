@@ -1,4 +1,4 @@
-#include "persistence/rocksdb/segments.hpp"
+#include "persistence/rocksdb/rocksdb_segments.hpp"
 
 #include <rocksdb/write_batch.h>
 
