@@ -164,7 +164,7 @@ void play_seeds(Seed last, SettingsChange change, const std::vector<std::string>
 }
 
 TEST_CASE("every party has its money to the cent, and every ticket is with its holder") {
-  play_seeds(testing::quick_or_long<Seed>(13, 400), SettingsChange::none, counted_cases);
+  play_seeds(testing::quick_or_long<Seed>(16, 400), SettingsChange::none, counted_cases);
 }
 
 TEST_CASE("every party has its money after Connect is switched off or on") {
