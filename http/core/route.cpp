@@ -24,9 +24,12 @@ std::expected<void, Response> route_detail::refuse_unknown(const KnownInput* kno
   const bool takes_reason = request.pattern.starts_with("/api/admin/") ||
                             request.headers.find(role_header).has_value() ||
                             has_operator_token(context.options.auth, request);
-  const ParsedBody body = known->checks_body() ? form_body(context, request) : Body{};
-  // Otherwise the route has its own answer to a body that it cannot read.
-  if (!body && known->body().is_strict) return std::unexpected{problem(body.error())};
+  const bool is_body_strict =
+      known->body().is_strict && (request.method == "POST" || request.method == "PUT");
+  const bool checks_body = known->checks_body() && (is_body_strict || !is_course);
+  const ParsedBody body = checks_body ? form_body(context, request) : Body{};
+  // Otherwise the route has its own answer to a body that it cannot read, or ignores it.
+  if (!body && is_body_strict) return std::unexpected{problem(body.error())};
   auto complaints = known->complaints_about(request, body.value_or(Body{}), takes_reason);
   if (complaints.empty()) return {};
   return std::unexpected{problem(std::move(complaints))};

@@ -293,7 +293,7 @@ TEST_CASE("the feed takes subjects, as an array, as a stream, and in the link to
   CHECK_FALSE(stream->filter.subject("order:created"));
   CHECK(api.get("/api/events?subject=tickets", {as_array}).status == 400);
   CHECK(api.get("/api/events?subjects=*", {as_array}).errors() ==
-        Errors{"There is no parameter subjects (subjects)"});
+        Errors{"There is no parameter subjects. Did you mean subject? (subjects)"});
 }
 
 }  // namespace events_routes_test
