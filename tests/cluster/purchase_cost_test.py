@@ -18,10 +18,10 @@ from node_process import usher_binary  # noqa: E402
 COUNTERS = ALLOCATIONS, MESSAGES, COMMITS, KEYS
 # For a party of 3.5 that shares nothing with another. Lower a bound when its step gets cheaper.
 BOUNDS = {
-    SOLD_OUT: (290, 11.5, 0.1, 0.1),
-    ORDER: (585, 15.5, 1.1, 22.5),
-    PAY: (1035, 47.5, 4.1, 38.0),
-    READ: (157, 8.5, 0.1, 0.1),
+    SOLD_OUT: (270, 11.5, 0.1, 0.1),
+    ORDER: (505, 15.5, 1.1, 18.5),
+    PAY: (805, 35.5, 4.1, 32.0),
+    READ: (147, 8.5, 0.1, 0.1),
 }
 
 

@@ -402,7 +402,7 @@ TEST_CASE("an actor that appends or has a waiting caller is not reused") {
   spec.turns.run();
   CHECK(spec.totals == Totals(9, 7));
   spec.wake(11, 10);
-  CHECK(spec.gauges.active_aggregates >= 10);  // the next burst needs them
+  CHECK(spec.gauges.active_aggregates == 10);  // the next burst needs them
   for (const std::uint64_t first : {21U, 31U, 41U}) {
     spec.turns.pass(1'000);
     spec.wake(first, 10);

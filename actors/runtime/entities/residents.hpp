@@ -212,7 +212,7 @@ class Residents {
     // Aggregates that wait for admission go first.
     const bool may_reuse =
         is_reusable_ && order_.size() >= idle_max && residents_.size() == inside_;
-    if (!may_reuse || is_locked(key) || away_.contains(key) || !is_oldest_idle(now))
+    if (!may_reuse || is_locked(key) || away_.contains(key) || !bring_idle_forward(now))
       return residents_[key];
     auto reused = residents_.extract(order_.front());
     reused.key() = order_.front() = key;
@@ -224,6 +224,14 @@ class Residents {
     if (order_.size() > idle_max && now - oldest().value() >= burst_ends_ms && is_oldest_idle(now))
       passivate_oldest();
     return resident;
+  }
+
+  // It looks past a few busy ones, or each actor that waits long would keep adding others.
+  bool bring_idle_forward(DurationMs now) {
+    constexpr std::size_t tries_max = 4;
+    for (auto tries = std::min(tries_max, order_.size()); tries > 0; --tries)
+      if (is_oldest_idle(now)) return true;
+    return false;
   }
 
   // A busy one counts as just used, so that it does not hide the idle ones behind it.
