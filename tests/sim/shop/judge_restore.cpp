@@ -17,8 +17,12 @@ void forget(Shop& shop, Sale& sale) {
   Line& line = sale.earlier->line_of(sale.lines.front().ticket);
   if (line.resale != &sale) return;
   line.resale = nullptr;
-  // The reseller has had a part of the price back, and gets the rest.
-  if (!sale.by_payout) line.is_refunded = true;
+  if (sale.by_payout) return;
+  // The reseller has had a part of the price back, and gets the rest. But a chargeback may have
+  // taken the place of that refund, and then the ticket stays.
+  const bool has_no_refund = shop.books.returned(*sale.earlier).lost > 0 &&
+                             shop.bank.ledger.at(sale.earlier->payment.value()).refunds.empty();
+  if (!has_no_refund) line.is_refunded = true;
 }
 
 // Its payment had come too late, and was refunded. The restored shop still waited for it.

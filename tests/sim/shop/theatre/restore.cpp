@@ -10,7 +10,7 @@ namespace {
 bool is_standing(const Refund& refund) { return !refund.attempt && !refund.is_refused(); }
 
 // The backup may have a request that was refused later, and that succeeds now.
-Story look_up_refunds(Shop& shop, Purchase& purchase) {
+Story await_requests(Shop& shop, const Purchase& purchase) {
   auto order = co_await attempt(read(shop, purchase.id));
   const auto is_open = [](const Refund& each) {
     return is_standing(each) && each.status == Refund::Status::requested &&
@@ -21,6 +21,11 @@ Story look_up_refunds(Shop& shop, Purchase& purchase) {
     co_await shop.client.sleep(300);
     order = co_await attempt(read(shop, purchase.id));
   }
+  co_return Done{};
+}
+
+Story look_up_refunds(Shop& shop, Purchase& purchase) {
+  const auto order = co_await attempt(read(shop, purchase.id));
   purchase.refunded = 0;
   for (const Refund& each : order->state->captured_payment()->refunds) {
     if (!is_standing(each)) continue;
@@ -60,7 +65,9 @@ Story follow_restore(Shop& shop, TimeMs until) {
     expect(shop, !is_lost || purchase.paid_at > until, "restore", purchase, "is lost");
     if (is_lost && purchase.kind == Purchase::Kind::basket) shop.count("basket lost");
     if (!purchase.is_paid() || purchase.kind == Purchase::Kind::basket) continue;
+    co_await await_requests(shop, purchase);
     co_await repeat_refunds(shop, purchase);
+    co_await await_requests(shop, purchase);
     co_await look_up_refunds(shop, purchase);
   }
   co_return Done{};
