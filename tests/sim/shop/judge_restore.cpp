@@ -21,6 +21,7 @@ void forget(Shop& shop, Sale& sale) {
   // The reseller has had a part of the price back, and gets the rest. But a chargeback may have
   // taken the place of that refund, and then the ticket stays.
   const bool has_no_refund = shop.books.returned(*sale.earlier).lost > 0 &&
+                             sale.earlier->paid_by_hand == 0 &&
                              shop.bank.ledger.at(sale.earlier->payment.value()).refunds.empty();
   if (!has_no_refund) line.is_refunded = true;
 }
