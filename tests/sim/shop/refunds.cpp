@@ -228,8 +228,7 @@ Story resume_refunds(Shop& shop, Sale& sale) {
   constexpr std::ptrdiff_t bounces_max = 3;
   if (!sale.payment || shop.books.owed_to_buyer(sale) == 0) co_return Done{};
   if (shop.books.returned(sale).lost > 0) {
-    constexpr int tries_max = 300;  // then the audit reports the difference
-    for (int tries = 0; tries < tries_max && shop.books.owed_to_buyer(sale) > 0; ++tries) {
+    while (shop.books.owed_to_buyer(sale) > 0) {
       co_await pay_debt_by_hand(shop, sale);
       co_await shop.client.sleep(100);
     }
