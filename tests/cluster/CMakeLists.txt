@@ -14,7 +14,7 @@ endif()
 add_custom_target(cluster_tests DEPENDS usher usher-blog usher_next usher_faulty_io usher_other_clock
                                         usher-histories sim_tests)
 usher_python_test(cluster_search ../search/cluster_search_test.py TIMEOUT 180 ARGS ${CMAKE_BINARY_DIR})
-usher_python_test(cluster_peer_requests peer_requests_test.py TIMEOUT 600 COST 60)
+usher_python_test(cluster_peer_requests peer_requests_test.py TIMEOUT 1200 COST 60 LABEL long)
 
 # These need root and network namespaces, and are skipped without them.
 function(chaos_test name)

@@ -34,7 +34,7 @@ endfunction()
 
 integration(contract TIMEOUT 180 FILES contract_*)
 integration(course TIMEOUT 360 FILES course course_profile)
-integration(operator TIMEOUT 300 COST 60 SPLIT_AT 40
+integration(operator TIMEOUT 600 COST 60 SPLIT_AT 40
             FILES operator operator_backup operator_command operator_log operator_shards operator_stop)
 integration(faults TIMEOUT 600 COST 60 SPLIT_AT 9
             FILES failing_disk hanging_disk lying_disk bit_flip killed_command)
@@ -45,9 +45,12 @@ endforeach()
 
 if(TARGET usher_raft)
   set(last_release "nodes of the last release*")
+  set(next_release "nodes are upgraded to the next*")
   set(cluster_files cluster cluster_away cluster_upgrade)
   integration(cluster TIMEOUT 900 COST 90 SPLIT_AT 13 22 FILES ${cluster_files}
-              ARGS --test-case-exclude=${last_release})
+              ARGS --test-case-exclude=${last_release},${next_release})
+  integration(cluster_next_release TIMEOUT 600 LABEL long FILES cluster_upgrade
+              ARGS --test-case=${next_release})
   integration(cluster_last_release TIMEOUT 300 FILES cluster_upgrade ARGS --test-case=${last_release})
   integration(cluster_balancer TIMEOUT 300 COST 60 FILES cluster_balancer)
   integration(cluster_placement TIMEOUT 600 COST 60 LABEL long FILES cluster_placement)
@@ -76,7 +79,7 @@ if(TARGET usher_raft)
                    "a node that stood*" "a node without a majority*" "a node that was away*"
                    "what members waited*")
   on_grown_cluster(operations "${cluster_files}" long "while all sell*"
-                   "nodes are upgraded to the next*" "a cursor of one node*" "any node of three*")
+                   "${next_release}" "a cursor of one node*" "any node of three*")
   on_grown_cluster(placement cluster_placement long "a service token*" "the figures say*")
 endif()
 

@@ -16,6 +16,7 @@
 #include "tests/persistence/damage.hpp"
 #include "tests/persistence/stores.hpp"
 #include "tests/support/eventually.hpp"
+#include "tests/support/long_run.hpp"
 
 namespace usher::redo_test {
 namespace {
@@ -360,7 +361,7 @@ TEST_CASE("no more waits than may, and that is all that a crash leaves to do") {
 // Flushes come in between, with some entries in the families and some not.
 TEST_CASE("a crash at any moment loses no change and repeats none to anybody's harm") {
   int images = 0;
-  for (unsigned seed = 1; seed <= 6; ++seed) {
+  for (unsigned seed = 1; seed <= usher::testing::quick_or_long(2U, 6U); ++seed) {
     CAPTURE(seed);
     std::mt19937 dice{seed};
     DiskPlace place;

@@ -11,8 +11,8 @@ const small_phone = { width: 320, height: 640 }; // the narrowest that WCAG asks
 
 const house = withNode();
 
-/** The default run alternates between the themes, and the long run checks each page in both. */
-const themesOf = (index: number) => (['light', 'dark'] as const).filter((_, theme) => is_long_run || theme === index % 2);
+/** The default run audits every fifth place in one theme, and the long run each place in both. */
+const themesOf = (index: number) => (['light', 'dark'] as const).filter((_, theme) => is_long_run || index % 10 === 5 * theme);
 /** The default run shows unusual titles on the ticket's page, and the long run on the other pages too. */
 const unusual_title = /^(?!ticket-).*(200-characters|rtl|emoji)/;
 

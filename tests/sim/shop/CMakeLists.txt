@@ -17,4 +17,7 @@ usher_test_program(shop_sim_tests SOURCES ${sources} ${seeded_rules} ${seeded_ba
                    APART shop_sim_test.cpp)
 add_subdirectory(theatre)
 usher_optimise(-Og shop_sim_tests)
-usher_add_test(shop_sim shop_sim_tests TIMEOUT 3600 BUSY COST 1000)
+set(bugs "each bug*")
+usher_add_test(shop_sim shop_sim_tests TIMEOUT 3600 BUSY COST 1000 ARGS --test-case-exclude=${bugs})
+usher_add_test(shop_sim_seeded_bugs shop_sim_tests TIMEOUT 3600 BUSY COST 1000 LABEL long
+               ARGS --test-case=${bugs})

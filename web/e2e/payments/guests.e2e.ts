@@ -5,6 +5,7 @@ import { card_numbers, interceptStripe, through_bank } from '../stripe/inBrowser
 import { openBrowser, Visitor } from '../support/browser';
 import { newEmail, password } from '../support/client';
 import { inspect } from '../support/inspect';
+import { is_long_run } from '../support/longRun';
 import { codesIn, Inbox } from '../support/mail';
 import { operator_token } from '../support/node';
 import { quick } from './scene';
@@ -155,7 +156,7 @@ test('a bad link does not replace a good one, and signing in on request adds the
   await guest.page.getByRole('button', { name: 'Resell' }).first().waitFor();
 });
 
-test('a link survives a restore, and the guest of a lost order is refunded and told', async () => {
+test.runIf(is_long_run)('a link survives a restore, and the guest of a lost order is refunded and told', async () => {
   const [kept, lost] = [await arrive(), await arrive()];
   await buyTwo(kept, card_numbers.visa);
   const [path = '', token = ''] = linkIn(await inbox.take(kept.email, /^Your tickets/)).split('#guest=');
@@ -172,7 +173,7 @@ test('a link survives a restore, and the guest of a lost order is refunded and t
   expect(await lost.page.getByText('You get no mail').count()).toBe(0);
 });
 
-test('the mail about a lost order’s chargeback has a link that opens it for its guest', async () => {
+test.runIf(is_long_run)('the mail about a lost order’s chargeback has a link that opens it for its guest', async () => {
   const { ledger } = shop.stripe;
   const restore = await shop.backUp();
   const guest = await arrive();

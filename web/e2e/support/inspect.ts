@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import type Axe from 'axe-core';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { is_long_run } from './longRun';
 
 declare const axe: typeof Axe; // in the page
 const axe_source = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -17,9 +18,9 @@ export async function accessibilityViolations(page: Page, within?: string): Prom
   }, within);
 }
 
-/** Fails if the page breaks a rule of accessibility or is wider than its window. */
+/** Fails if the page is wider than its window or, in the long run, breaks a rule of accessibility. */
 export async function inspect(page: Page, name: string): Promise<void> {
   if (process.env.SHOTS) await page.screenshot({ path: `screenshots/${name}.png`, fullPage: true });
-  expect(await accessibilityViolations(page, 'main')).toEqual([]);
+  if (is_long_run) expect(await accessibilityViolations(page, 'main')).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(0);
 }
