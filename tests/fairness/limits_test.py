@@ -129,20 +129,6 @@ class Networks(FairShop):
                          "403 address_unconfirmed")
         self.assertEqual(self.neighbour().prove().wait_for(show)["position"], 1)
 
-    def test_a_flood_from_the_network_stops_neither_proved_buyers_nor_the_door(self):
-        buyer = self.browser(self.network).prove()
-        first, second = buyer.book(self.show, 2)
-        door, _ = self.seller.hire()
-        door.headers["X-Forwarded-For"] = self.network
-        self.assertEqual(door.scan(first), "201")
-        script = self.browser(self.network)
-        eventually("the limit", lambda: any(script.tries("GET", "config") != "200"
-                                            for _ in range(500)))
-        for _ in range(20):
-            self.assertEqual((buyer.tries("GET", "config"), door.tries("GET", "config")),
-                             ("200", "200"))
-        self.assertEqual(door.scan(second), "201")
-
 
 class Lapsing(FairShop):
     settings = FairShop.settings | {"orders.lifetime": "1s"}

@@ -35,6 +35,17 @@ class AtTheVenue(FairShop):
                 # The network gains a request every 200 ms, so one alone might pass by chance.
                 self.assertEqual(max(caller.tries("GET", "config") for _ in range(3)), wanted)
 
+    def test_a_flood_stops_neither_proved_buyers_nor_the_door(self):
+        network, show = new_network(), self.seller.publish()
+        buyer, script = self.browser(network).prove(), self.browser(network)
+        [ticket] = buyer.book(show)
+        door, _ = self.seller.hire()
+        door.headers["X-Forwarded-For"] = network
+        use_up(lambda: script.tries("GET", "config"))
+        self.assertEqual([buyer.tries("GET", "config") for _ in range(3)], ["200"] * 3)
+        use_up(lambda: script.tries("GET", "config"))
+        self.assertEqual(door.scan(ticket), "201")
+
 
 class Guessing(FairShop):
     def test_the_typos_of_visitors_do_not_stop_the_box_office(self):
