@@ -1,6 +1,7 @@
 // Reading: by stream, by shard, by the feed, and listings over all shards.
 #include <algorithm>
 #include <limits>
+#include <map>
 
 #include "persistence/journal.hpp"
 #include "persistence/journal/record_codec.hpp"
@@ -62,6 +63,29 @@ std::expected<void, StorageError> each_row(Cursor& cursor, const Journal& journa
   }
   if (cursor.error()) return std::unexpected(*cursor.error());
   return {};
+}
+
+// Where the `limit` records after seq `after` are stored, in the order of the feed.
+std::expected<std::vector<keys::FeedRun>, StorageError> read_feed_runs(Cursor& feed, FeedSeq after,
+                                                                       std::size_t limit) {
+  std::vector<keys::FeedRun> runs;
+  for (std::size_t found = 0; found < limit && feed.valid(); feed.next()) {
+    const auto entry = keys::read_feed_entry(feed.key(), feed.value());
+    const FeedSeq wanted = after + found + 1;
+    if (!entry || entry->first > wanted) return corrupt;
+    if (entry->first < wanted && found > 0) return corrupt;
+    std::uint64_t to_pass = wanted - entry->first;
+    for (const keys::FeedRun& run : entry->runs) {
+      const std::uint64_t passed = std::min(run.count, to_pass);
+      to_pass -= passed;
+      const std::size_t count = std::min(run.count - passed, limit - found);
+      if (count > 0) runs.push_back({run.shard, run.first + passed, count});
+      found += count;
+      if (found == limit) return runs;
+    }
+  }
+  if (feed.error()) return std::unexpected(*feed.error());
+  return runs;
 }
 
 }  // namespace
@@ -226,7 +250,6 @@ std::expected<std::vector<Row>, StorageError> Journal::read_rows(const RowQuery&
 
 std::expected<std::vector<Record>, StorageError> Journal::read_run(ShardNumber shard, Offset from,
                                                                    std::size_t count) const {
-  if (count == 0) return {};
   auto records = read_wanted(shard, from, from + count, std::numeric_limits<std::size_t>::max(),
                              [](std::uint16_t, std::string_view) { return true; });
   if (records && records->size() < count) return corrupt;
@@ -241,28 +264,35 @@ std::expected<std::vector<FeedRecord>, StorageError> Journal::read_feed(FeedSeq 
   if (after >= end) return records;  // also what most polls find
   // The store shows a turn a moment before that is the end: a cursor there would be of no history.
   limit = std::min<FeedSeq>(limit, end - after);
-  records.reserve(std::min(limit, reserve_max));
   // The first entry that ends behind `after` may begin before it.
   const auto cursor = store_.scan(Family::feed, {keys::feed(after + 1), {}, Direction::ascending});
   if (!has_feed()) return not_held;
-  for (; records.size() < limit && cursor->valid(); cursor->next()) {
-    const auto entry = keys::read_feed_entry(cursor->key(), cursor->value());
-    const FeedSeq wanted = after + records.size() + 1;
-    if (!entry || entry->first > wanted) return corrupt;
-    if (entry->first < wanted && !records.empty()) return corrupt;
-    std::uint64_t to_pass = wanted - entry->first;
-    for (const keys::FeedRun& run : entry->runs) {
-      const std::uint64_t passed = std::min(run.count, to_pass);
-      to_pass -= passed;
-      const std::size_t count = std::min(run.count - passed, limit - records.size());
-      auto read = read_run(run.shard, run.first + passed, count);
-      if (!read) return std::unexpected(read.error());
-      for (Record& record : *read)
-        records.push_back({after + records.size() + 1, std::move(record)});
-      if (records.size() == limit) return records;
-    }
+  const auto runs = read_feed_runs(*cursor, after, limit);
+  if (!runs) return std::unexpected(runs.error());
+
+  // The runs of a shard follow each other, so one scan reads them all.
+  struct OfShard {
+    Offset first = 0;
+    std::size_t count = 0;
+    std::vector<Record> records = {};
+  };
+  std::map<ShardNumber, OfShard> shards;
+  for (const keys::FeedRun& run : *runs) {
+    OfShard& own = shards.try_emplace(run.shard, run.first).first->second;
+    if (run.first != own.first + own.count) return corrupt;
+    own.count += run.count;
   }
-  if (cursor->error()) return std::unexpected(*cursor->error());
+  for (auto& [shard, own] : shards) {
+    auto read = read_run(shard, own.first, own.count);
+    if (!read) return std::unexpected(read.error());
+    own.records = *std::move(read);
+  }
+  records.reserve(std::min(limit, reserve_max));
+  for (const keys::FeedRun& run : *runs) {
+    OfShard& own = shards.at(run.shard);
+    for (Record& record : std::span{own.records}.subspan(run.first - own.first, run.count))
+      records.push_back({after + records.size() + 1, std::move(record)});
+  }
   return records;
 }
 
