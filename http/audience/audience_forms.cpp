@@ -114,7 +114,7 @@ const Form<OrderSearch> search_form{
 
 const Form<WantedGift> gift_form{
     code::invalid_gift,
-    {{"ticketIds", phrase("TicketIds"),
+    {{"ticketIds", phrase("The field {0}", "ticketIds"),
       as::Values<TicketId>{
           {1, gift_tickets_max,
            phrase("must be a list of 1 to {0} different ticket ids", gift_tickets_max)},

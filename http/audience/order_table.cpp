@@ -15,6 +15,7 @@
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
+#include "http/core/period_errors.hpp"
 #include "http/core/problem.hpp"
 #include "http/front/json.hpp"
 #include "http/invoices/period.hpp"
@@ -55,11 +56,11 @@ Validated<OrderFilter> read_filter(const Request& request, const UserId& seller,
 
   const auto from = start_of_day(given("from"), zone);
   const auto until = start_of_day(given("to"), zone, 1);
-  require(from.has_value(), "from", phrase("From must be a date such as 2027-06-01"));
-  require(until.has_value(), "to", phrase("To must be a date such as 2027-06-30"));
+  if (!from && !given("from").empty()) complaints.push_back(not_a_day(request, "from"));
+  if (!until && !given("to").empty()) complaints.push_back(not_a_day(request, "to"));
   filter.from = from.value_or(filter.from);
   filter.until = until.value_or(filter.until);
-  require(filter.from < filter.until, "to", phrase("The last day must not be before the first"));
+  if (until && filter.until <= filter.from) complaints.push_back(days_in_wrong_order());
   if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return filter;
 }

@@ -57,8 +57,8 @@ const Form<BasketForm::Card> card_form{
 const Form<SurrenderForm> exchanged_form{
     std::nullopt,
     {{old_order_form, &SurrenderForm::order},
-     {"ticketIds", phrase("TicketIds"), different_ids<TicketId>(1, Order::tickets_max),
-      &SurrenderForm::tickets},
+     {"ticketIds", phrase("The field {0}", "ticketIds"),
+      different_ids<TicketId>(1, Order::tickets_max), &SurrenderForm::tickets},
      {"waiveFee", phrase("Waiving the fee"), as::Flag{}, &SurrenderForm::waives_fee}}};
 
 const Form<CategoryPrice> price_form{
@@ -106,7 +106,7 @@ const Form<std::optional<SurrenderForm>> exchange_form{
 
 const Form<SurrenderForm> return_form{
     code::invalid_refund,
-    {{"ticketIds", phrase("TicketIds"),
+    {{"ticketIds", phrase("The field {0}", "ticketIds"),
       basket_forms::different_ids<TicketId>(1, Order::tickets_max, as::nullable),
       &SurrenderForm::tickets},
      {"waiveFee", phrase("Waiving the fee"), as::Flag{}, &SurrenderForm::waives_fee},

@@ -49,8 +49,9 @@ Reply get_offer(Context& context, const Request&, const UserId& seller) {
                          }));
 }
 
-const Form<bool> on_sale_form{code::invalid_gift_card,
-                              {{"onSale", phrase("OnSale"), as::Flag{as::required}, itself}}};
+const Form<bool> on_sale_form{
+    code::invalid_gift_card,
+    {{"onSale", phrase("The field {0}", "onSale"), as::Flag{as::required}, itself}}};
 
 // PUT /api/seller/gift-cards {onSale}  ->  200 | 400 | 401 | 403 | 409 | 503
 Reply put_offer(Context& context, const Request& request, const Body& body, const UserId& seller) {

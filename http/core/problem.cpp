@@ -1,6 +1,7 @@
 #include "http/core/problem.hpp"
 
 #include <format>
+#include <utility>
 
 #include "actors/market/core/answers.hpp"
 #include "actors/market/domain/sales/decline.hpp"
@@ -15,9 +16,13 @@ namespace {
 // Empty if no field of the request is at fault.
 std::string_view field_at_fault(const RejectionRow& row, std::string_view message_id) {
   if (row.rejection != Rejection::invalid_show) return row.options.field;
-  if (message_id == time_faults::end().id()) return "endsAt";
-  if (message_id == time_faults::doors().id()) return "doorsAt";
-  return message_id == time_faults::sale().id() ? "saleOpensAt" : "";
+  static const std::pair<Phrase, std::string_view> fields[] = {
+      {time_faults::end(), "endsAt"},          {time_faults::doors(), "doorsAt"},
+      {time_faults::sale(), "saleOpensAt"},    {time_faults::sale_after_start(), "saleOpensAt"},
+      {time_faults::past_start(), "startsAt"}, {time_faults::past_sale(), "saleClosesAt"}};
+  for (const auto& [fault, field] : fields)
+    if (fault.id() == message_id) return field;
+  return "";
 }
 
 Response rejection_response(const RejectionRow& row, const Refusal& refusal) {

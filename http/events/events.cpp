@@ -14,6 +14,7 @@
 #include "http/core/sessions.hpp"
 #include "http/events/feed_view.hpp"
 #include "http/events/services.hpp"
+#include "http/events/unknown_subject.hpp"
 #include "http/front/accept.hpp"
 #include "http/front/errors.hpp"
 #include "http/front/json.hpp"
@@ -52,12 +53,13 @@ std::optional<Complaint> narrow(StreamFilter& filter, const Request& request,
     std::sort(wanted.begin(), wanted.end());
     wanted.erase(std::unique(wanted.begin(), wanted.end()), wanted.end());
   }
-  for (const auto& subject : wanted)
-    if (!is_pattern(subject) || !covers(granted, subject))
-      return complaint_of(
-          code::invalid_parameter,
-          phrase("Subject must be one that you may see, such as ticket:created, ticket:* or *"),
-          "subject");
+  for (const auto& subject : wanted) {
+    if (!is_pattern(subject))
+      return complaint_of(code::invalid_parameter, unknown_subject(subject), "subject");
+    if (!covers(granted, subject))
+      return complaint_of(code::invalid_parameter,
+                          phrase("The token does not grant access to {0}", subject), "subject");
+  }
   if (wanted.empty() && granted != std::vector<std::string>{"*"}) wanted = granted;
   if (!wanted.empty())
     filter.subject = [wanted = std::move(wanted)](std::string_view subject) {

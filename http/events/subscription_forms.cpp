@@ -8,6 +8,7 @@
 #include "actors/market/domain/events/subject.hpp"
 #include "base/hex.hpp"
 #include "http/core/field_types.hpp"
+#include "http/events/unknown_subject.hpp"
 #include "http/front/fields.hpp"
 #include "http/front/public_event.hpp"
 
@@ -50,20 +51,30 @@ std::string text_in(const FormField& field) {
   return field.is_string() && !field.text().empty() ? std::string{field.text()} : "?";
 }
 
-as::Values<std::string> subjects(as::Need need) {
-  const auto parse = [](const JsonValue& value) -> std::optional<std::string> {
-    if (!value.is_string() || !is_pattern(value.text())) return std::nullopt;
-    return std::string{value.text()};
-  };
-  return {
-      {1, subjects_max,
-       phrase(
-           "Subjects must be 1 to {0} subjects, such as \"ticket:created\", \"ticket:*\" or \"*\"",
-           subjects_max),
-       need},
-      parse,
-      as::Duplicates::allowed};
-}
+struct Subjects {
+  using Value = std::vector<std::string>;
+  as::Need need;
+
+  [[nodiscard]] as::List list() const {
+    return {1, subjects_max,
+            phrase("Subjects must be 1 to {0} subjects, such as \"ticket:created\", "
+                   "\"ticket:*\" or \"*\"",
+                   subjects_max),
+            need};
+  }
+  void read(const FormField& field, Value& subjects) const {
+    as::List::Value items;
+    if (!list().read(field, items)) return;
+    Value found;
+    for (const FormField& item : items) {
+      if (!item.is_string()) return field.refuse(list().cause);
+      if (!is_pattern(item.text())) return field.report(unknown_subject(item.text()));
+      found.emplace_back(item.text());
+    }
+    subjects = std::move(found);
+  }
+  [[nodiscard]] FieldShape shape() const { return list().shape(); }
+};
 
 std::optional<Scope> parse_scope(const JsonValue& value) {
   for (const auto& [scope, name] : scope_names)
@@ -129,7 +140,7 @@ const Form<ServiceToken::Grant> grant_form = [] {
           if (!is_name(grant.service))
             field.report(phrase("Service must be 1 to 64 of a-z, 0-9 and -"));
         }},
-       {"subjects", {}, subjects(as::optional), &Grant::subjects},
+       {"subjects", {}, Subjects{as::optional}, &Grant::subjects},
        {"scopes",
         {},
         as::Values<Scope>{
@@ -157,7 +168,7 @@ Form<Subscription::Definition> definition_form(const SubscriptionLimits& limits,
   using Definition = Subscription::Definition;
   const auto in_flight_max = static_cast<std::int64_t>(limits.in_flight_max);
   return {code::invalid_subscription,
-          {{"subjects", {}, subjects(as::required), &Definition::subjects},
+          {{"subjects", {}, Subjects{as::required}, &Definition::subjects},
            [granted = std::move(granted)](const FormField& form, Definition& definition) {
              for (const std::string& subject : definition.subjects)
                if (!covers(granted, subject))
@@ -180,7 +191,7 @@ Form<Subscription::Definition> definition_form(const SubscriptionLimits& limits,
             [](const FormField& field, Definition& definition) {
               const std::string behind = text_in(field);
               if (!behind.empty() && behind != "pass" && behind != "wait")
-                field.report(phrase("BehindLetters must be pass or wait"));
+                field.report(phrase("behindLetters must be pass or wait"));
               definition.waits_behind_letters = behind == "wait";
             }},
            [&webhooks, deliveries_max = limits.deliveries_max](const FormField&,

@@ -126,7 +126,7 @@ RouteTask<std::string> rotate(Context& context, const Request& request, Subscrip
   if (!rotated && is(rotated.error(), Rejection::already_exists))
     co_return std::unexpected{
         field_error(code::invalid_parameter,
-                    phrase("OverlapMs must be 0 for now: too many former secrets are still valid"),
+                    phrase("overlapMs must be 0 for now: too many former secrets are still valid"),
                     "overlapMs")};
   if (!rotated) co_return std::unexpected{problem(rotated.error())};
   co_return secret;

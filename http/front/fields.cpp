@@ -1,5 +1,6 @@
 #include "http/front/fields.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "http/front/text.hpp"
@@ -9,7 +10,8 @@ namespace usher::http {
 Complaint must_be_between(ErrorCode code, std::string_view field, std::uint64_t min,
                           std::uint64_t max, std::string_view unit) {
   std::string title{field};
-  title[0] = static_cast<char>(title[0] - 'a' + 'A');
+  const bool is_one_word = std::ranges::all_of(field, [](char c) { return c >= 'a' && c <= 'z'; });
+  if (is_one_word) title[0] = static_cast<char>(title[0] - 'a' + 'A');
   const Phrase message = phrase("{0} must be between {1} and {2}", title, min, max);
   if (unit.empty()) return complaint_of(code, message, std::string{field});
   return {code, message.english().append(" ").append(unit), std::string{field}};

@@ -7,6 +7,7 @@
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/listing.hpp"
+#include "http/core/period_errors.hpp"
 #include "http/core/problem.hpp"
 
 namespace usher::http {
@@ -15,20 +16,18 @@ namespace {
 
 Validated<ReportPeriod> read_days(const Request& request, UserId seller, std::string zone) {
   Complaints complaints;
-  const auto complain = [&](const Phrase& message, const char* field) {
-    complaints.push_back(complaint_of(code::invalid_parameter, message, field));
-  };
   ReportPeriod period{{std::move(seller)},
                       std::string{request.query_param("from").value_or("")},
                       std::string{request.query_param("to").value_or("")},
                       std::move(zone)};
   const auto from = start_of_day(period.from, period.time_zone);
   const auto until = start_of_day(period.to, period.time_zone, 1);
-  if (!from) complain(phrase("From must be a date such as 2027-06-01"), "from");
-  if (!until) complain(phrase("To must be a date such as 2027-06-30"), "to");
-  if (from && until &&
-      (*until <= *from || until > start_of_day(period.from, period.time_zone, period_days_max)))
-    complain(phrase("A report covers 1 to {0} days", period_days_max), "to");
+  if (!from) complaints.push_back(not_a_day(request, "from"));
+  if (!until) complaints.push_back(not_a_day(request, "to"));
+  if (from && until && *until <= *from) complaints.push_back(days_in_wrong_order());
+  if (from && until > start_of_day(period.from, period.time_zone, period_days_max))
+    complaints.push_back(complaint_of(
+        code::invalid_parameter, phrase("A report covers 1 to {0} days", period_days_max), "to"));
   if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   period.times.from = from.value();
   period.times.until = until.value();

@@ -55,7 +55,7 @@ Form<WantedItem> wish_of_at_least(std::uint64_t quantity_min) {
 
 void add_chosen(const FormField& list, const std::string& category,
                 std::vector<WantedItem>& items) {
-  const Phrase not_ids = phrase("TicketIds must be a list of ticket ids");
+  const Phrase not_ids = phrase("ticketIds must be a list of ticket ids");
   if (!list.is_array()) return list.report(not_ids);
   if (items.size() + list.size() > Order::tickets_max) return list.report(wrong_size());
   for (const JsonValue& value : list.items()) {
@@ -103,7 +103,7 @@ void check_whole_order(const FormField& form, OrderRequest& order) {
   for (const WantedItem& item : order.items) {
     count += item.quantity;
     if (!item.ticket && !order.show)
-      return form["showId"].report(phrase("ShowId must be provided"));
+      return form["showId"].report(phrase("showId must be provided"));
     if (!item.ticket) continue;
     if (show && show != show_of(*item.ticket))
       return form["ticketIds"].report(phrase("All tickets of an order must belong to one show"));
@@ -141,7 +141,7 @@ const Form<OrderRequest> order_form{code::invalid_order,
                                       [](const FormField& field, OrderRequest& order) {
                                         order.show = as::parse_id<ShowId>(field);
                                         if (field.is_given() && !order.show)
-                                          field.report(phrase("ShowId must be the id of a show"));
+                                          field.report(phrase("showId must be the id of a show"));
                                       }},
                                      items_form},
                                     Reports::first};

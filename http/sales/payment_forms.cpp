@@ -30,7 +30,7 @@ void read_method(const FormField& field, PaymentRequest& payment) {
   if (!field.is_given()) return field.sibling("token").report(phrase("Token must be provided"));
   payment.token = field.text_or_number();
   if (!payment.token.starts_with("pm_"))
-    field.report(phrase("PaymentMethod must be an id that starts with pm_"));
+    field.report(phrase("paymentMethod must be an id that starts with pm_"));
 }
 
 // What an order is told of its payment is kept for ever.
@@ -48,7 +48,7 @@ void require_object(const FormField& form, RefundRequest&) {
 
 Form<RefundRequest>::Row ticket_ids() {
   const Phrase cause =
-      phrase("TicketIds must be a list of 1 to {0} ticket ids", refund_tickets_max);
+      phrase("ticketIds must be a list of 1 to {0} ticket ids", refund_tickets_max);
   return {"ticketIds",
           {},
           as::Values<TicketId>{{1, refund_tickets_max, cause, as::optional},

@@ -2,6 +2,8 @@
 #include <algorithm>
 
 #include "actors/market/admission/resale.hpp"
+#include "actors/market/domain/price_text.hpp"
+#include "actors/market/domain/sales/basket_money.hpp"
 #include "actors/market/ledger/books.hpp"
 #include "actors/market/organisations/membership.hpp"
 #include "actors/market/shows/show_summary.hpp"
@@ -73,6 +75,15 @@ RouteTask<Refunder> refunder_of(Context& context, const Request& request) {
   co_return refunder;
 }
 
+// Names the field, and what is left of the payment if the amount is above that.
+Reply refuse_amount(Context& context, OrderId id, Money amount, Refusal refusal) {
+  const auto sale = co_await read_sale(context.market, id, context.deadline());
+  if (const Money left = free_value_of(*sale.order.state); amount > left)
+    set_message(refusal, phrase("Only {0} of the payment can still be refunded",
+                                price_phrase(left, context.options.currency())));
+  co_return problem(at_field(std::move(refusal), "amount").error());
+}
+
 // POST /api/orders/:id/refunds {ticketIds?, relist?, amount?}
 //   ->  201 | 400 | 401 | 403 | 404 | 409 | 422 | 503
 Reply post_refund(Context& context, const Request& request, const Refunder& sale,
@@ -92,8 +103,11 @@ Reply post_refund(Context& context, const Request& request, const Refunder& sale
     co_await audit_operator(context, request, AuditAction::refund, sale.order.hex());
   end_turn(request);
   const auto use_case = sale.is_holder ? give_back : refund_order;
-  const auto order = co_await use_case(context.call_by(sale.caller), sale.order, refund);
-  co_return refund_response(context, *order.state, refund.id);
+  const auto order = co_await attempt(use_case(context.call_by(sale.caller), sale.order, refund));
+  if (order) co_return refund_response(context, *order->state, refund.id);
+  if (!refund.amount || !is(order.error(), Rejection::refund_too_large))
+    co_return problem(order.error());
+  co_return co_await refuse_amount(context, sale.order, *refund.amount, order.error());
 }
 
 // POST /api/orders/:id/void {ticketIds?, reason}  ->  200 | 400 | 401 | 404 | 409 | 503

@@ -144,8 +144,7 @@ void write_payout(JsonWriter& json, const Order::State& order, const Order::Paym
 void write_for_payee(JsonWriter& json, const Order::State& order, const Currency& currency) {
   const Order::Payment* payment = order.captured_payment();
   if (!payment) return;
-  const std::int64_t left = refundable(order, *payment).minor - unsent_debt(order, *payment).minor;
-  write_money(json, "refundable", {std::max<std::int64_t>(0, left)}, currency);
+  write_money(json, "refundable", free_value_of(order), currency);
   if (has_returned_an_amount(order, *payment)) json.field("endsWithLastRefund", true);
   if (payment->books && payment->books->needs_review) json.field("needsReview", true);
   if (pays_out(*payment)) write_payout(json.key("payout"), order, *payment, currency);

@@ -92,7 +92,7 @@ void read_return_url(const FormField& field, Onboarding& onboarding) {
   const std::string& url = onboarding.return_url = field.as_text().value_or("");
   if (url.size() > return_url_bytes_max || !std::ranges::all_of(url, is_visible) ||
       !onboarding.is_own_page(url))
-    field.report(phrase("ReturnUrl must be an absolute URL of this site"));
+    field.report(phrase("returnUrl must be an absolute URL of this site"));
 }
 
 void read_payout_country(const FormField& field, Onboarding& onboarding) {

@@ -122,7 +122,7 @@ const Form<Settlement> settlement_form{
       &Settlement::verdict},
      {"charge", {}, as::described(FieldShape::Type::text, {}, charge_bytes_max), read_charge},
      {"note", {}, as::described(FieldShape::Type::text, {}, note_bytes_max), read_note},
-     {"despiteDispute", phrase("DespiteDispute"), as::Flag{},
+     {"despiteDispute", phrase("The field {0}", "despiteDispute"), as::Flag{},
       [](Settlement& settlement, bool is_set) {
         if (is_set) settlement.despite_dispute = true;
       }}}};

@@ -229,7 +229,7 @@ const Form<Question> question_form{
       as::named({text, choice, yes_no, name, consent},
                 phrase("must be text, choice, yes_no, name or consent"), as::optional),
       &Question::kind},
-     {"perTicket", phrase("PerTicket"), as::Flag{}, &Question::is_per_ticket},
+     {"perTicket", phrase("The field {0}", "perTicket"), as::Flag{}, &Question::is_per_ticket},
      {"required", phrase("Required"), as::Flag{}, &Question::is_required},
      [](const FormField& form, Question& question) {
        if (question.kind == name) question.is_per_ticket = true;

@@ -9,6 +9,7 @@
 #include "http/core/error_codes.hpp"
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
+#include "http/core/period_errors.hpp"
 #include "http/front/json.hpp"
 #include "http/invoices/period.hpp"
 #include "http/sales/sale_view.hpp"
@@ -42,9 +43,7 @@ Validated<DateFilter> read_date_filter(const Request& request, const UserId& sel
   if (!production.empty() && !filter.production)
     complaints.push_back(complaint_of(
         code::invalid_parameter, phrase("The production must be given by its ID"), "productionId"));
-  if (!day.empty() && !from)
-    complaints.push_back(complaint_of(code::invalid_parameter,
-                                      phrase("From must be a date such as 2027-06-14"), "from"));
+  if (!day.empty() && !from) complaints.push_back(not_a_day(request, "from"));
   if (!complaints.empty()) return std::unexpected{std::move(complaints)};
   return filter;
 }

@@ -41,7 +41,7 @@ const Form<Marks> seats_form{
     {{"ticketIds",
       {},
       as::List{1, marked_at_once_max,
-               phrase("TicketIds must be a list of 1 to {0} seats", marked_at_once_max)},
+               phrase("ticketIds must be a list of 1 to {0} seats", marked_at_once_max)},
       add_seats}}};
 
 const Form<Marks> kind_form{

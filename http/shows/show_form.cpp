@@ -168,10 +168,10 @@ struct Charges {
 
 const Form<Charges> charges_form{
     std::nullopt,
-    {{"taxIncluded", phrase("TaxIncluded"), as::Flag{}, &Charges::includes_tax},
+    {{"taxIncluded", phrase("The field {0}", "taxIncluded"), as::Flag{}, &Charges::includes_tax},
      {"taxRate", phrase("The tax rate"), as::TaxRate{}, &Charges::tax_rate},
      {"bookingFee", phrase("The booking fee"), as::Amount{}, &Charges::fee},
-     {"feeIncluded", phrase("FeeIncluded"), as::Flag{}, &Charges::includes_fee}}};
+     {"feeIncluded", phrase("The field {0}", "feeIncluded"), as::Flag{}, &Charges::includes_fee}}};
 
 void read_charges(const FormField& form, ShowDraft& show) {
   const BookingFee fee = show.fee.value_or(BookingFee{});
@@ -187,7 +187,7 @@ void read_charges(const FormField& form, ShowDraft& show) {
 
 const Form<ShowDraft> terms_form{
     std::nullopt,
-    {{"needsAccount", phrase("NeedsAccount"), as::Flag{},
+    {{"needsAccount", phrase("The field {0}", "needsAccount"), as::Flag{},
       [](ShowDraft& show, bool is_needed) {
         show.needs_account = is_needed ? std::optional{true} : std::nullopt;
       }},

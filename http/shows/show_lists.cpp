@@ -10,6 +10,7 @@
 #include "http/core/inputs.hpp"
 #include "http/core/paging.hpp"
 #include "http/core/partial_lists.hpp"
+#include "http/core/period_errors.hpp"
 #include "http/front/json.hpp"
 #include "http/front/text.hpp"
 #include "http/page/page_head.hpp"
@@ -51,12 +52,10 @@ std::expected<ShowSearch, Response> read_show_search(const Context& context, con
   search.from = earliest_listed_start(context);
   if (!read_start_bound(request.query_param("from").value_or(""), -show_day_ms, search.from,
                         search.from_date))
-    complaints.push_back(complaint_of(code::invalid_parameter,
-                                      phrase("From must be a date such as 2027-06-14"), "from"));
+    complaints.push_back(not_a_day(request, "from"));
   if (!read_start_bound(request.query_param("to").value_or(""), 2 * show_day_ms, search.to,
                         search.to_date))
-    complaints.push_back(complaint_of(code::invalid_parameter,
-                                      phrase("To must be a date such as 2027-06-14"), "to"));
+    complaints.push_back(not_a_day(request, "to"));
   if (request.query_param("seller") &&
       (!search.text.empty() || request.query_param("from") || request.query_param("to")))
     complaints.push_back(complaint_of(code::invalid_parameter,

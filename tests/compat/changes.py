@@ -55,6 +55,14 @@ def withheld(ticket: dict[str, Any]) -> dict[str, Any]:
     return kept | {"status": "unconfirmed"}
 
 
+def with_errors_now(body: Any) -> Any:
+    """A message spells the name of a field as the request does."""
+    if not isinstance(body, dict) or "errors" not in body:
+        return body
+    return body | {"errors": [each | {"message": re.sub("^TicketIds", "ticketIds", each["message"])}
+                              for each in body["errors"]]}
+
+
 def refusal(status: int, code: str, message: str) -> dict[str, Any]:
     return {"status": status, "body": {"errors": [{"code": code, "message": message}]}}
 
@@ -88,6 +96,7 @@ class Changes:
         who, line = old["request"][:2]
         if self.is_private(line):
             return response | {"headers": JSON | {"Cache-Control": "private, no-cache"}}
+        response = response | {"body": with_errors_now(response["body"])}
         return response | self.changed_parts(who, line, response["status"], response["body"])
 
     @staticmethod

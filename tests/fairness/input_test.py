@@ -9,6 +9,7 @@ sys.path[:0] = [str(ROOT / "tests/routes")]
 
 from drawing import hall, row, stage  # noqa: E402
 from operations import OPERATIONS  # noqa: E402
+from person import floor  # noqa: E402
 from shared_shop import SharedShop  # noqa: E402
 
 QUESTIONS = [{"id": "meal", "text": "Meal"}, {"id": "seat", "text": "Needs", "perTicket": True}]
@@ -167,6 +168,61 @@ class FieldsThatDoNotApply(Shop):
                                         **places(self.show))
                 stored = self.seller.call("GET", f"orders/{sale['orderId']}/payment").text
                 self.assertTrue("Fish" in stored and "Aisle" in stored, (payment, contact))
+
+
+class Causes(Shop):
+    def test_a_day_that_the_calendar_lacks_is_no_wrong_format(self):
+        for path in "seller/tax-report", "seller/orders", "shows", "seller/dates":
+            for day, message in (("2027-02-29", "The day 2027-02-29 does not exist"),
+                                 ("2027-13-01", "The day 2027-13-01 does not exist"),
+                                 ("1.2.2027", "must be a date such as")):
+                with self.subTest(path=path, day=day):
+                    self.assert_refused(self.seller.call("GET", f"{path}?from={day}"),
+                                        "invalid_parameter", "from", message)
+        for field in "startsAt", "endsAt", "doorsAt", "saleOpensAt", "saleClosesAt":
+            body = SHOW | {"categories": floor(), field: "2037-04-31T19:30"}
+            self.assert_refused(self.seller.call("POST", "shows", **body), "invalid_show", field,
+                                "a day that does not exist")
+
+    def test_a_period_that_ends_before_it_begins(self):
+        for path in "seller/tax-report", "seller/orders":
+            self.assert_refused(self.seller.call("GET", f"{path}?from=2027-03-02&to=2027-03-01"),
+                                "invalid_parameter", "to", "must not be before the first")
+
+    def test_a_sale_that_is_over_is_not_published(self):
+        for field in "startsAt", "saleClosesAt":
+            body = SHOW | {"categories": floor(), field: "2020-01-01T10:00"}
+            draft = self.seller.does("POST", "shows", **body)
+            self.assert_refused(self.seller.call("POST", f"shows/{draft['id']}/publish"),
+                                "invalid_show", field, "is in the past")
+
+    def test_what_the_show_does_not_sell(self):
+        unknown = {"showId": self.show, "items": [{"category": "Box", "quantity": 1}]}
+        extra = places(self.show) | {"extras": [{"name": "Box", "quantity": 1}]}
+        for body, field in (unknown, "items"), (extra, "extras"):
+            self.assert_refused(self.buyer.call("POST", "orders", **body), "invalid_order", field,
+                                '"Box"')
+            self.assert_refused(self.seller.call("POST", "box-office/sales", payment="cash", **body),
+                                "invalid_order", field, '"Box"')
+        joining = self.buyer.call("POST", f"shows/{self.show}/waiting-list", category="Box",
+                                  quantity=1)
+        self.assert_refused(joining, "invalid_order", "category", '"Box"')
+
+    def test_a_refund_of_more_than_is_left(self):
+        refunds = f"orders/{self.buyer.book(self.show)[0]['orderId']}/refunds"
+        self.seller.does("POST", refunds, amount=5)
+        self.assert_refused(self.seller.call("POST", refunds, amount=16), "refund_too_large",
+                            "amount", "15")
+
+    def test_an_unknown_subject(self):
+        message = 'There is no subject "order:paid"'
+        self.assert_refused(self.seller.call("GET", "events?after=0&subject=order:paid"),
+                            "invalid_parameter", "subject", message)
+        subjects = {"subjects": ["order:created", "order:paid"]}
+        self.assert_refused(self.operator.call("PUT", "subscriptions/paid", **subjects),
+                            "invalid_subscription", "subjects", message)
+        self.assert_refused(self.operator.call("POST", "admin/tokens", service="a", **subjects),
+                            "invalid_grant", "subjects", message)
 
 
 class Bounds(Shop):

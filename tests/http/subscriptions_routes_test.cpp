@@ -445,9 +445,9 @@ TEST_CASE("what is asked of a subscription is checked, and every limit is one") 
   CHECK(put("a", {{"subjects", {"*", 7}}}).status == 400);
   CHECK(put("a",
             {{"subjects", {"*"}}, {"inFlightMax", 3}, {"ackWaitMs", 7'001}, {"deliveriesMax", 0}})
-            .errors() == Errors{"AckWaitMs must be between 1000 and 7000 (ackWaitMs)",
-                                "InFlightMax must be between 1 and 2 (inFlightMax)",
-                                "DeliveriesMax must be between 1 and 1000000 (deliveriesMax)"});
+            .errors() == Errors{"ackWaitMs must be between 1000 and 7000 (ackWaitMs)",
+                                "inFlightMax must be between 1 and 2 (inFlightMax)",
+                                "deliveriesMax must be between 1 and 1000000 (deliveriesMax)"});
   CHECK(put("a", {{"subjects", {"*"}}, {"From", "now"}}).status == 400);
   const std::string hook = "https://example.com/";
   CHECK(put("a", {{"subjects", {"*"}}, {"url", hook}, {"ackWaitMs", "1s"}}).status == 400);
@@ -509,7 +509,7 @@ TEST_CASE("a whole number is one however it is written, and a field that is null
   CHECK(made.json().at("deliveriesMax") == 20);
   for (const std::string wrong : {"7000.5", "1e300", "-1e300", "18446744073709551615", "\"7000\""})
     CHECK(put("\"ackWaitMs\":" + wrong).errors() ==
-          Errors{"AckWaitMs must be between 1000 and 600000 (ackWaitMs)"});
+          Errors{"ackWaitMs must be between 1000 and 600000 (ackWaitMs)"});
   CHECK(put(R"("from":null,"url":null,"ackWaitMs":null)").status == 200);  // it goes on as it is
 }
 

@@ -111,7 +111,8 @@ TEST_CASE_FIXTURE(Season, "a date that cannot follow says why, and is not publis
   edit.details.sale_opens_at = night + 1;
   for_all(edit);
   for_all(Show::MoveTo{seller});
-  CHECK(date->origin->problem == "The sale must open before it closes");
+  CHECK(date->origin->problem ==
+        "The sale must open before the show starts, unless it has its own end");
   CHECK(date->stage == Show::Stage::draft);
 }
 

@@ -88,6 +88,12 @@ class Catalogues(unittest.TestCase):
     def test_the_id_of_every_phrase_is_a_literal(self):
         self.assertEqual(found_in(r'\bphrase\(\s*[^"\s].*', "actors/market", "http", "server"), [])
 
+    def test_a_message_spells_a_field_as_the_api_does(self):
+        of_the_course = {"TicketId must be provided", "OrderId must be provided"}
+        used = first_arguments("phrase", "actors/market", "http", "server")
+        self.assertEqual({each for each in used if re.match(r"[A-Z][a-z]+[A-Z]", each)},
+                         of_the_course)
+
     def test_the_shop_writes_no_error_without_a_phrase(self):
         plain_error = r'(?:error_response\((?:\s*[\w:]+,)+|\{\s*code::\w+,)\s*".*'
         in_shop = [found for found in found_in(plain_error, "http")

@@ -232,7 +232,7 @@ test('of two nights with one title, the seller ends a hold, a guest gives a tick
   await inspect(page, 'shows-phone-door');
 });
 
-test('among 80,000 seats one chooses by touch, keyboard or list, and sees others buy', { timeout: 400_000 }, async () => {
+test.runIf(is_long_run)('among 80,000 seats one chooses by touch, keyboard or list, and sees others buy', { timeout: 400_000 }, async () => {
   const seller = await house.person();
   const seats = Array.from({ length: 80_000 }, (_, i) => `Block ${Math.floor(i / 2_000) + 1},${(Math.floor(i / 50) % 40) + 1},${(i % 50) + 1},${i < 40_000 ? 'Lower' : 'Upper'},10`);
   const id = await publish(seller, {}, `section,row,seat,category,price\n${seats.join('\n')}`);
@@ -305,7 +305,7 @@ test('a buyer pays the total that the page shows, and returns a ticket for a fee
   await seller.goto(`/office/orders/${orderId}`);
   await press(seller.page, 'Refund…');
   await fill(seller.page, { 'Fee to keep': '20' });
-  await sees(seller.page, 'Enter less than $13.37.');
+  await sees(seller.page, 'Enter an amount of less than $13.37.');
   await fill(seller.page, { 'Fee to keep': '1.37' });
   await inspect(seller.page, 'returns-staff');
   await press(seller.page, 'Refund $12.00');

@@ -78,11 +78,12 @@ Answered<Money> price_items(const SeasonDates& dates, std::vector<WantedItem>& i
       });
     };
     const auto price = std::ranges::find_if(prices, is_its);
-    if (price == prices.end())
-      return rejected_as(Rejection::invalid_order,
-                         item.category.empty()
+    if (price == prices.end()) {
+      const Phrase why = item.category.empty()
                              ? phrase("Each item must name a category")
-                             : phrase("The season has no price for \"{0}\"", item.category));
+                             : phrase("The season has no price for \"{0}\"", item.category);
+      return at_field(rejected_as(Rejection::invalid_order, why).error(), "items");
+    }
     item.category = price->category;
     total.minor += price->price.minor * static_cast<std::int64_t>(item.ticket ? 1 : item.quantity);
   }

@@ -94,7 +94,7 @@ PrintedTicket page_for(const Pass& pass, const std::optional<ShowSummary>& show,
   const Money paid = ticket.resale ? ticket.resale->paid : ticket.listing.price;
   page.facts.push_back({language.say("Price"), language.amount(paid, currency)});
   if (!seller.empty()) page.facts.push_back({language.say("Seller"), std::move(seller)});
-  page.facts.push_back({language.say("Reference"), pass.reference});
+  page.facts.push_back({language.say("Door reference"), pass.reference});
   if (language.tag().empty())
     page.facts.push_back({language.say("Ticket"), pass.id.hex()});
   else if (!ticket.sale()->transferred)

@@ -8,6 +8,8 @@
 #include <optional>
 #include <sstream>
 
+#include "actors/market/shows/missing_day.hpp"
+
 namespace usher {
 namespace local_times {
 namespace {
@@ -64,6 +66,8 @@ std::expected<TimeMs, Phrase> parse_local_time(std::string_view text, std::strin
   if (!rules) return Error{phrase("needs a known time zone")};
   const auto absolute = local_times::parse_as_utc(std::string{text}, "%Ez");
   const auto written = absolute ? absolute : local_times::parse_as_utc(std::string{text}, "");
+  if (!written && begins_with_missing_day(text))
+    return Error{phrase("names a day that does not exist")};
   if (!written) return Error{phrase("must be a date and time such as 2027-06-14T19:30")};
   const cctz::civil_second civil = cctz::convert(*written, cctz::utc_time_zone());
   if (civil.year() < local_times::year_min || civil.year() > local_times::year_max)

@@ -82,7 +82,8 @@ Phrase fault_of_category(const Show::State& show, const Show::CategoryIndex& ind
 
 // S3 and the limits. Empty if they hold.
 Phrase fault_of(Show::State show) {
-  if (show.details.sale_opens_at >= show.sale_closes_at()) return time_faults::sale();
+  if (show.details.sale_opens_at >= show.sale_closes_at())
+    return show.details.sale_closes_at ? time_faults::sale() : time_faults::sale_after_start();
   if (show.details.ends_at && *show.details.ends_at <= show.details.starts_at)
     return time_faults::end();
   if (show.details.doors_at && *show.details.doors_at > show.details.starts_at)
@@ -257,8 +258,8 @@ Outcome handle(const Show::State& show, const Show::MoveTo& move, TimeMs now) {
   if (show.was_published && move.stage != Stage::cancelled) moved.follows_up = move.follows_up;
   if (move.stage != Stage::published) return Events{moved};
   if (now >= show.sale_closes_at())
-    return invalid(
-        phrase("The sale would already be closed: move the start or the end of the sale"));
+    return invalid(show.details.sale_closes_at ? time_faults::past_sale()
+                                               : time_faults::past_start());
   if (Show::evolve(&show, moved).places() == 0)
     return invalid(phrase("The show has no places: import seats or give a category a capacity"));
   return Events{moved};

@@ -241,9 +241,11 @@ Answered<void> AllocationBatch::plan_join(const Allocator::JoinList& join) {
   wish.joined_at = now_;
   if (!join.category.empty()) {
     const auto category = inventory.category_named(join.category);
-    if (!category) return std::unexpected(category.error());
-    if (inventory.show().categories[*category].is_hidden)
-      return rejected_as(Rejection::invalid_order, phrase("A hidden category has no waiting list"));
+    if (!category) return at_field(category.error(), "category");
+    if (inventory.show().categories[*category].is_hidden) {
+      const Phrase why = phrase("A hidden category has no waiting list");
+      return at_field(rejected_as(Rejection::invalid_order, why).error(), "category");
+    }
     wish.category = *category;
   }
   const auto* known = list.find(join.buyer);

@@ -22,6 +22,12 @@ std::unexpected<Refusal> too_few_left(const std::string& category, std::uint64_t
                      phrase("{0} has only {1} left", category, tickets_text(left)));
 }
 
+// Other refusals, such as sold_out, are no mistake in the request.
+Answered<void> in_field(const char* field, Answered<void> taken) {
+  if (taken || !is(taken.error(), Rejection::invalid_order)) return taken;
+  return at_field(std::move(taken.error()), field);
+}
+
 Answered<void> check_order_size(std::uint64_t count) {
   if (count > 0 && count <= Order::tickets_max) return {};
   return rejected_as(Rejection::invalid_order,
@@ -354,11 +360,11 @@ Answered<std::vector<Inventory::Pick>> Inventory::claim(const Allocator::Hold& h
 
   std::vector<Pick> picks;
   const Taker taker{hold.counted_as(), hold.order, deadline_for(show_, hold, now)};
-  auto taken = take_items(hold, taker, picks);
+  auto taken = in_field("items", take_items(hold, taker, picks));
   if (taken && hold.additions) {
     if (hold.additions->answers.has_some_for_tickets())
       std::ranges::stable_sort(picks, {}, &Pick::item);
-    taken = take_extras(hold.additions->extras, taker, picks);
+    taken = in_field("extras", take_extras(hold.additions->extras, taker, picks));
   }
   if (taken) taken = check_access(*this, hold, picks, now);
   if (taken && hold.pay_later() && !hold.counter) note_deferred(hold.order);

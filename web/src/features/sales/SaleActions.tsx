@@ -104,7 +104,7 @@ export function TicketRefund({ only, onDone, ...props }: Props & { only?: Item; 
       {choice}
       {mayKeep && (
         <div className={css.narrow}>
-          <Field label={t`Fee to keep`} hint={t`Optional. For the chosen tickets together.`} affix={signOf(currency)} inputMode="decimal" autoComplete="off" value={keptText} errors={isKeptWrong ? [t`Enter less than ${{ most: money(whole, currency) }}.`] : []} onChange={({ target }) => setKept(target.value)} />
+          <Field label={t`Fee to keep`} hint={t`Optional. For the chosen tickets together.`} affix={signOf(currency)} inputMode="decimal" autoComplete="off" value={keptText} errors={isKeptWrong ? [t`Enter an amount of less than ${{ most: money(whole, currency) }}.`] : []} onChange={({ target }) => setKept(target.value)} />
         </div>
       )}
       <div className={css.actions}>
