@@ -202,8 +202,8 @@ class Causes(Shop):
         for body, field in (unknown, "items"), (extra, "extras"):
             self.assert_refused(self.buyer.call("POST", "orders", **body), "invalid_order", field,
                                 '"Box"')
-            self.assert_refused(self.seller.call("POST", "box-office/sales", payment="cash", **body),
-                                "invalid_order", field, '"Box"')
+            sale = self.seller.call("POST", "box-office/sales", payment="cash", **body)
+            self.assert_refused(sale, "invalid_order", field, '"Box"')
         joining = self.buyer.call("POST", f"shows/{self.show}/waiting-list", category="Box",
                                   quantity=1)
         self.assert_refused(joining, "invalid_order", "category", '"Box"')

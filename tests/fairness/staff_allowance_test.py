@@ -38,7 +38,7 @@ class AtTheVenue(FairShop):
     def test_a_flood_stops_neither_proved_buyers_nor_the_door(self):
         network, show = new_network(), self.seller.publish()
         buyer, script = self.browser(network).prove(), self.browser(network)
-        [ticket] = buyer.book(show)
+        [ticket] = self.member().book(show)
         door, _ = self.seller.hire()
         door.headers["X-Forwarded-For"] = network
         use_up(lambda: script.tries("GET", "config"))
