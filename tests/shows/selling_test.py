@@ -48,7 +48,7 @@ class Selling(ShopTest):
                 self.assertRegex(self.create(400, **{field: value})["errors"][0]["field"], field)
         self.assert_error(self.create(400, categories=family(1) * 2), "twice")
         self.assert_error(self.create(400, categories=family(1)[1:]), "must share")
-        self.assert_error(self.create(400, saleOpensAt="2048-01-01T00:00"), "before it closes")
+        self.assert_error(self.create(400, saleOpensAt="2048-01-01T00:00"), "before the show")
         self.create()
         self.assert_error(self.call("POST", "/publish", expect=400).json, "no places")
         self.create(startsAt="2020-01-01T20:00", categories=family(1))
