@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <string>
 #include <utility>
 
 #include "actors/market/core/codec.hpp"
@@ -12,6 +13,7 @@
 #include "actors/runtime/codec/members.hpp"
 #include "actors/runtime/queries/query_codec.hpp"
 #include "actors/runtime/queries/remote_queries.hpp"
+#include "actors/runtime/tasks/task_group.hpp"
 #include "persistence/journal/record_codec.hpp"
 
 namespace usher {
@@ -75,6 +77,9 @@ struct Waiters {
 struct UnpaidOrders {
   static constexpr QueryId id = QueryNumber::unpaid_orders;
   static constexpr Offset page_records = 10'000;
+  // Each page waits for its turn among the readers' clients. Until all are read, those include
+  // every buyer, so one shard after another would take seconds when a sale opens.
+  static constexpr std::uint64_t shards_at_once = 8;
   static constexpr Offset records_at_once = 100;  // a record can be as large as a picture
   struct Item {
     std::vector<CountedHold> holds;
@@ -85,7 +90,8 @@ struct UnpaidOrders {
   Offset before = std::numeric_limits<Offset>::max();
 
   [[nodiscard]] ListPlan plan(const Runtime& runtime) const {
-    return {runtime.lists, "holds", 1, keys_ascending, static_cast<ShardNumber>(shard)};
+    return {runtime.lists, "holds " + std::to_string(shard % shards_at_once), 1, keys_ascending,
+            static_cast<ShardNumber>(shard)};
   }
   [[nodiscard]] Answered<Page<Item>> read(const Runtime& runtime, const ShardScan& scan) const {
     const auto number = static_cast<ShardNumber>(shard);
@@ -126,6 +132,21 @@ struct UnpaidOrders {
     return true;
   }
 };
+
+// Of the first shard, and of every `shards_at_once`th after it.
+Task<std::vector<CountedHold>> holds_from(RemoteQueries& queries, std::uint64_t first,
+                                          TimeMs since) {
+  const Runtime& runtime = queries.runtime();
+  std::vector<CountedHold> holds;
+  for (auto shard = first; shard < runtime.shards.count(); shard += UnpaidOrders::shards_at_once) {
+    for (UnpaidOrders orders{shard, since}; orders.before > 0;) {
+      const auto page = co_await read_list(queries, runtime, orders);
+      holds.append_range(page.rows.at(0).holds);
+      orders.before = page.rows.at(0).next;
+    }
+  }
+  co_return holds;
+}
 
 }  // namespace
 }  // namespace buyer_query
@@ -192,13 +213,12 @@ Task<std::vector<CountedHold>> stored_holds(RemoteQueries& queries, std::vector<
     waiters.page.after = page.next;
   } while (waiters.page.after);
 
-  for (ShardNumber shard = 0; shard < runtime.shards.count(); ++shard) {
-    for (UnpaidOrders orders{shard, since}; orders.before > 0;) {
-      const auto page = co_await read_list(queries, runtime, orders);
-      std::ranges::for_each(page.rows.at(0).holds, add);
-      orders.before = page.rows.at(0).next;
-    }
-  }
+  std::vector<Task<std::vector<CountedHold>>> reads;
+  reads.reserve(UnpaidOrders::shards_at_once);
+  for (std::uint64_t first = 0; first < UnpaidOrders::shards_at_once; ++first)
+    reads.push_back(buyer_query::holds_from(queries, first, since));
+  const auto found = co_await values_of(std::move(reads));
+  for (const std::vector<CountedHold>& each : found) std::ranges::for_each(each, add);
   co_return holds;
 }
 
