@@ -172,13 +172,16 @@ class FieldsThatDoNotApply(Shop):
 
 class Causes(Shop):
     def test_a_day_that_the_calendar_lacks_is_no_wrong_format(self):
-        for path in "seller/tax-report", "seller/orders", "shows", "seller/dates":
+        for path, name in (("seller/tax-report?to=2027-03-01&", "from"),
+                           ("seller/tax-report?from=2027-01-01&", "to"),
+                           ("seller/orders?", "from"), ("seller/orders?", "to"),
+                           ("shows?", "from"), ("shows?", "to"), ("seller/dates?", "from")):
             for day, message in (("2027-02-29", "The day 2027-02-29 does not exist"),
                                  ("2027-13-01", "The day 2027-13-01 does not exist"),
                                  ("1.2.2027", "must be a date such as")):
-                with self.subTest(path=path, day=day):
-                    self.assert_refused(self.seller.call("GET", f"{path}?from={day}"),
-                                        "invalid_parameter", "from", message)
+                with self.subTest(path=path, name=name, day=day):
+                    self.assert_refused(self.seller.call("GET", f"{path}{name}={day}"),
+                                        "invalid_parameter", name, message)
         for field in "startsAt", "endsAt", "doorsAt", "saleOpensAt", "saleClosesAt":
             body = SHOW | {"categories": floor(), field: "2037-04-31T19:30"}
             self.assert_refused(self.seller.call("POST", "shows", **body), "invalid_show", field,
@@ -212,7 +215,7 @@ class Causes(Shop):
         refunds = f"orders/{self.buyer.book(self.show)[0]['orderId']}/refunds"
         self.seller.does("POST", refunds, amount=5)
         self.assert_refused(self.seller.call("POST", refunds, amount=16), "refund_too_large",
-                            "amount", "15")
+                            "amount", "Only 15")
 
     def test_an_unknown_subject(self):
         message = 'There is no subject "order:paid"'
